@@ -82,7 +82,7 @@ class AlterTableModelTest {
                         "CREATE INDEX",
                         Cancellation.never(),
                         statement ->
-                                statement.schema().createIndex(table(transaction), TestDatabase.indexOnB("I", false)));
+                                statement.schema().indexes().createIndex(table(transaction), TestDatabase.indexOnB("I", false)));
                 transaction.commit();
             });
             for (int i = 0; i < 25; i++) {
@@ -165,7 +165,7 @@ class AlterTableModelTest {
             int position = random.nextInt(expected.columns.size());
             if (!expected.columns.get(position).equals("B")) {
                 String name = expected.columns.remove(position);
-                alter(transaction, new TableAlteration.DropColumn(position + 1, List.of(), false));
+                alter(transaction, new TableAlteration.DropColumn(position + 1, false));
                 expected.rows.values().forEach(row -> row.remove(name));
             }
         }

@@ -37,8 +37,8 @@ import org.tarndb.txn.isolation.IsolationLevel;
 class AlterTableTest {
     private static final TableAlteration ADD_C =
             new TableAlteration.AddColumn(new ColumnDef("C", SqlType.INTEGER, false, "7"), 7L);
-    private static final TableAlteration DROP_B = new TableAlteration.DropColumn(1, List.of(), false);
-    private static final TableAlteration DROP_B_CASCADE = new TableAlteration.DropColumn(1, List.of(), true);
+    private static final TableAlteration DROP_B = new TableAlteration.DropColumn(1, false);
+    private static final TableAlteration DROP_B_CASCADE = new TableAlteration.DropColumn(1, true);
     private static final TableAlteration B_NOT_NULL =
             new TableAlteration.ChangeColumn(1, new ColumnDef("B", SqlType.INTEGER, false, null));
     private static final TableAlteration B_TO_BIGINT =
@@ -278,7 +278,7 @@ class AlterTableTest {
                 commitAlteration(ADD_C);
                 insertUpdateAndCommit(db.begin());
                 commitAlteration(new TableAlteration.AddColumn(new ColumnDef("D", SqlType.INTEGER, true, null), null));
-                commitAlteration(new TableAlteration.DropColumn(2, List.of(), false));
+                commitAlteration(new TableAlteration.DropColumn(2, false));
             }
         });
         if (!done[0]) {
@@ -428,7 +428,7 @@ class AlterTableTest {
             transaction.execute(
                     "CREATE INDEX",
                     Cancellation.never(),
-                    statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+                    statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
             transaction.commit();
         });
         db.load(1, 0);

@@ -342,7 +342,7 @@ class BuildControlTest {
             fixture.db.journal.reject(fixture.db.journal.pendingCsns().get(0));
             fixture.db.run("DROP TABLE", () -> {
                 ddl.execute("DROP TABLE", Cancellation.never(), statement -> {
-                    statement.schema().dropTable(fixture.db.table());
+                    Drops.table(statement.schema(), fixture.db.table());
                     return 0;
                 });
                 ddl.commit();
@@ -443,7 +443,7 @@ class BuildControlTest {
             assertTrue(build.isEnded());
             Transaction transaction = db.begin();
             transaction.execute("DROP INDEX", Cancellation.never(), statement -> {
-                statement.schema().dropIndex(BuildFixture.INDEX);
+                Drops.index(statement.schema(), BuildFixture.INDEX);
                 return 0;
             });
             db.run("commit", transaction::commit);

@@ -292,9 +292,9 @@ class BuildInterruptionTest {
             drop = db.scheduler.actor("drop").call(() -> {
                 ddl.execute(event.name(), Cancellation.never(), statement -> {
                     if (event == Event.DROP_INDEX) {
-                        statement.schema().dropIndex(BuildFixture.INDEX);
+                        Drops.index(statement.schema(), BuildFixture.INDEX);
                     } else {
-                        statement.schema().dropTable(db.table());
+                        Drops.table(statement.schema(), db.table());
                     }
                     return 0;
                 });

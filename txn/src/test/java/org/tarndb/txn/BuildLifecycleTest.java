@@ -119,7 +119,7 @@ class BuildLifecycleTest {
     private static void dropTable(BuildFixture fixture, Writer ddl) {
         TableDef table = fixture.db.table();
         ddl.transaction.execute("DROP TABLE T", Cancellation.never(), statement -> {
-            statement.schema().dropTable(table);
+            Drops.table(statement.schema(), table);
             return 0;
         });
     }
@@ -132,7 +132,7 @@ class BuildLifecycleTest {
             Writer writer = fixture.writer().insert(3, 3L);
             Writer ddl = fixture.writer();
             ddl.submit(() -> ddl.transaction.execute("DROP INDEX I", Cancellation.never(), statement -> {
-                        statement.schema().dropIndex(BuildFixture.INDEX);
+                        Drops.index(statement.schema(), BuildFixture.INDEX);
                         return 0;
                     }))
                     .result();
@@ -151,7 +151,7 @@ class BuildLifecycleTest {
             fixture.runSteps(1);
             Writer ddl = fixture.writer();
             ddl.submit(() -> ddl.transaction.execute("DROP INDEX I", Cancellation.never(), statement -> {
-                        statement.schema().dropIndex(BuildFixture.INDEX);
+                        Drops.index(statement.schema(), BuildFixture.INDEX);
                         return 0;
                     }))
                     .result();

@@ -380,7 +380,7 @@ class BuildMixedWorkloadTest {
             TableDef table = statement.view().catalog().table(name);
             int first = name.equals(CHILD) ? 3 : 2;
             if (table != null && table.columns().size() > first) {
-                statement.schema().alterTable(table, new TableAlteration.DropColumn(first, List.of(), false));
+                statement.schema().alterTable(table, new TableAlteration.DropColumn(first, false));
             }
         }
 
@@ -390,7 +390,7 @@ class BuildMixedWorkloadTest {
                 statement.schema().createTable(child());
             } else {
                 childMayBeDropped = true;
-                statement.schema().dropTable(table);
+                Drops.table(statement.schema(), table);
             }
         }
 
@@ -569,7 +569,7 @@ class BuildMixedWorkloadTest {
             private void dropIndex(StatementScope statement, @Nullable Build build) {
                 if (build != null && statement.view().catalog().index(build.name) != null) {
                     build.mayBeCanceled = true;
-                    statement.schema().dropIndex(build.name);
+                    Drops.index(statement.schema(), build.name);
                 }
             }
 

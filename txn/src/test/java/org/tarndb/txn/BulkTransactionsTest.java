@@ -235,7 +235,7 @@ class BulkTransactionsTest {
     private SimulatedFileSystem loadIndexed() {
         run(() -> commit(load -> {
             insert(load, 0, 100);
-            execute(load, scope -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+            execute(load, scope -> scope.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
         }));
         run(db.database::close);
         return files;
@@ -306,7 +306,7 @@ class BulkTransactionsTest {
     void replicatesTruncationAndSpilledChanges() {
         try (SimulatedCluster cluster = new SimulatedCluster(OPTIONS, BuildOptions.DEFAULT)) {
             cluster.write((node, load) -> {
-                execute(load, scope -> scope.schema().createIndex(node.table(), TestDatabase.indexOnB("I", true)));
+                execute(load, scope -> scope.schema().indexes().createIndex(node.table(), TestDatabase.indexOnB("I", true)));
                 rows(0, 500).keySet().forEach(a -> node.insert(load, a, a));
             });
             cluster.assertRows(rows(0, 500));

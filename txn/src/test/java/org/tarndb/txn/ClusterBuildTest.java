@@ -272,7 +272,7 @@ class ClusterBuildTest {
         cluster.write((db, transaction) -> transaction.execute(
                 "CREATE INDEX",
                 Cancellation.never(),
-                scope -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
+                scope -> scope.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
         cluster.write((db, transaction) -> db.delete(transaction, 1));
         assertFalse(isUsable(1));
         finish(true);

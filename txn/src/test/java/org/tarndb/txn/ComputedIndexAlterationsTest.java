@@ -64,7 +64,7 @@ class ComputedIndexAlterationsTest {
             transaction.execute(
                     "CREATE INDEX",
                     Cancellation.never(),
-                    statement -> statement.schema().createIndex(db.table(), spec("B")));
+                    statement -> statement.schema().indexes().createIndex(db.table(), spec("B")));
             transaction.commit();
         });
     }

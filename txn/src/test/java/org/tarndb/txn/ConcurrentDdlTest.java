@@ -76,7 +76,7 @@ class ConcurrentDdlTest {
     }
 
     private static Ddl dropTable(String name) {
-        return (db, scope) -> scope.schema().dropTable(find(scope, name));
+        return (db, scope) -> Drops.table(scope.schema(), find(scope, name));
     }
 
     private static Ddl renameTable(String name, String newName) {
@@ -84,11 +84,11 @@ class ConcurrentDdlTest {
     }
 
     private static Ddl createIndex(String name) {
-        return (db, scope) -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB(name, false));
+        return (db, scope) -> scope.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB(name, false));
     }
 
     private static Ddl dropIndex(String name) {
-        return (db, scope) -> scope.schema().dropIndex(name(name));
+        return (db, scope) -> Drops.index(scope.schema(), name(name));
     }
 
     private static Ddl createSchema(String name) {
@@ -96,7 +96,7 @@ class ConcurrentDdlTest {
     }
 
     private static Ddl dropSchema(String name) {
-        return (db, scope) -> scope.schema().dropSchema(name);
+        return (db, scope) -> Drops.schema(scope.schema(), name);
     }
 
     private void commit(Ddl... changes) {

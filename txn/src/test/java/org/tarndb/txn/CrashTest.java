@@ -63,7 +63,7 @@ class CrashTest {
                 transaction.execute(
                         "CREATE INDEX",
                         Cancellation.never(),
-                        statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("K", true)));
+                        statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("K", true)));
                 db.insert(transaction, 5, 50L);
             }),
             db -> write(
@@ -71,7 +71,7 @@ class CrashTest {
                     transaction -> transaction.execute("DROP", Cancellation.never(), statement -> {
                         TableDef table = db.database.confirmed().catalog().table(new ObjectName("public", "U"));
                         if (table != null) {
-                            statement.schema().dropTable(table);
+                            Drops.table(statement.schema(), table);
                         }
                         return 0;
                     })),
@@ -83,7 +83,7 @@ class CrashTest {
                     statement.schema().createSchema("S");
                     statement.schema().setProperty(DatabaseProperty.RETENTION, "1 hour");
                     if (statement.view().catalog().index(new ObjectName("public", "K")) != null) {
-                        statement.schema().dropIndex(new ObjectName("public", "K"));
+                        Drops.index(statement.schema(), new ObjectName("public", "K"));
                     }
                     return 0;
                 });

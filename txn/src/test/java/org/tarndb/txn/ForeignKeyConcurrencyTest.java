@@ -306,7 +306,7 @@ class ForeignKeyConcurrencyTest {
             tables.load(new long[] {1}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer dropping = tables.writer(IsolationLevel.READ_COMMITTED);
             dropping.execute(() -> dropping.transaction.execute("DROP", Cancellation.never(), statement -> {
-                statement.schema().dropConstraint(tables.table(ForeignKeyFixture.CHILD), "FK", false);
+                Drops.constraint(statement.schema(), tables.table(ForeignKeyFixture.CHILD), "FK", false);
                 return 0;
             }));
             dropping.commitAndConfirm();
@@ -315,7 +315,7 @@ class ForeignKeyConcurrencyTest {
             removal.execute(() -> tables.deleteParent(removal.transaction, 1));
             Call<?> add = adding.submit(() -> adding.transaction.execute("ADD", Cancellation.never(), statement -> {
                 statement
-                        .schema()
+                        .schema().constraints()
                         .addForeignKey(
                                 tables.table(ForeignKeyFixture.CHILD),
                                 new ForeignKeySpec(

@@ -132,7 +132,7 @@ class LsmBuildTest {
             write(transaction -> transaction.execute(
                     "CREATE INDEX",
                     Cancellation.never(),
-                    scope -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
+                    scope -> scope.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
             db.scheduler.runUntilIdle();
         }
         reopen(files.crash(1));

@@ -185,7 +185,7 @@ class MemoryLimitTest {
         assertOutOfMemory(() -> index.execute(
                 "CREATE INDEX",
                 Cancellation.never(),
-                statement -> statement.schema().createIndex(table, TestDatabase.indexOnB("I", false))));
+                statement -> statement.schema().indexes().createIndex(table, TestDatabase.indexOnB("I", false))));
         assertEquals(null, index.view().catalog().index(new ObjectName("public", "I")));
         index.rollback();
     }

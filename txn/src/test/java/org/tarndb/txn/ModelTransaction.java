@@ -285,7 +285,7 @@ final class ModelTransaction {
         }
 
         void dropIndex() {
-            scope.schema().dropIndex(BuildFixture.INDEX);
+            Drops.index(scope.schema(), BuildFixture.INDEX);
             hasDdl = true;
         }
 

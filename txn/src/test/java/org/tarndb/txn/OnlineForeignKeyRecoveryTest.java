@@ -52,7 +52,7 @@ class OnlineForeignKeyRecoveryTest {
             Transaction transaction = db.begin();
             transaction.execute("CREATE INDEX", Cancellation.never(), statement -> {
                 IndexSpec spec = new IndexSpec("I", List.of(new IndexColumn(1, false, false)), false, false);
-                return statement.schema().createIndex(tables.table(ForeignKeyFixture.CHILD), spec);
+                return statement.schema().indexes().createIndex(tables.table(ForeignKeyFixture.CHILD), spec);
             });
             transaction.commit();
         });

@@ -85,7 +85,7 @@ class OnlineForeignKeyTest {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
             fixture.commit(transaction -> transaction.execute("CREATE INDEX", Cancellation.never(), statement -> {
                 IndexSpec spec = new IndexSpec("I", List.of(new IndexColumn(1, true, false)), false, false);
-                return statement.schema().createIndex(fixture.tables.table(ForeignKeyFixture.CHILD), spec);
+                return statement.schema().indexes().createIndex(fixture.tables.table(ForeignKeyFixture.CHILD), spec);
             }));
             fixture.register();
             assertEquals(ForeignKeyState.VALIDATING, fixture.state(fixture.db.database.confirmedVersion()));
@@ -93,7 +93,7 @@ class OnlineForeignKeyTest {
                     1, fixture.tables.table(ForeignKeyFixture.CHILD).indexes().size());
             fixture.finish(BuildPhase.DONE);
             fixture.commit(transaction -> transaction.execute("DROP INDEX I", Cancellation.never(), statement -> {
-                statement.schema().dropIndex(new ObjectName("public", "I"));
+                Drops.index(statement.schema(), new ObjectName("public", "I"));
                 return 0;
             }));
             assertTrue(fixture.tables
@@ -416,7 +416,7 @@ class OnlineForeignKeyTest {
 
     private static Call<?> dropKey(OnlineForeignKeyFixture fixture, ForeignKeyFixture.Writer ddl) {
         return ddl.submit(() -> ddl.transaction.execute("DROP CONSTRAINT", Cancellation.never(), statement -> {
-            statement.schema().dropConstraint(fixture.tables.table(ForeignKeyFixture.CHILD), "FK", false);
+            Drops.constraint(statement.schema(), fixture.tables.table(ForeignKeyFixture.CHILD), "FK", false);
             return 0;
         }));
     }
@@ -483,7 +483,7 @@ class OnlineForeignKeyTest {
 
     private static void drop(Transaction transaction, TableDef table, boolean cascade) {
         transaction.execute("DROP TABLE", Cancellation.never(), statement -> {
-            statement.schema().dropTables(List.of(table), cascade);
+            Drops.tables(statement.schema(), List.of(table), cascade);
             return 0;
         });
     }
@@ -502,7 +502,7 @@ class OnlineForeignKeyTest {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer unique = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             unique.execute(() -> unique.transaction.execute("DROP CONSTRAINT", Cancellation.never(), statement -> {
-                statement.schema().dropConstraint(fixture.tables.table(ForeignKeyFixture.PARENT), "U_KEY", false);
+                Drops.constraint(statement.schema(), fixture.tables.table(ForeignKeyFixture.PARENT), "U_KEY", false);
                 return 0;
             }));
             fixture.register();
@@ -517,7 +517,7 @@ class OnlineForeignKeyTest {
                         .schema()
                         .alterTable(
                                 fixture.tables.table(ForeignKeyFixture.CHILD),
-                                new TableAlteration.DropColumn(1, List.of(), false));
+                                new TableAlteration.DropColumn(1, false));
             }));
             fixture.register();
             assertFailed(ErrorCode.OBJECT_IN_USE, fixture.registration());
@@ -556,13 +556,13 @@ class OnlineForeignKeyTest {
             fixture.commit(transaction -> alter(
                     transaction,
                     fixture.tables.table(ForeignKeyFixture.PARENT),
-                    new TableAlteration.DropColumn(2, List.of(), false)));
+                    new TableAlteration.DropColumn(2, false)));
             fixture.commit(transaction -> alter(
                     transaction,
                     fixture.tables.table(ForeignKeyFixture.PARENT),
                     new TableAlteration.ChangeColumn(0, new ColumnDef("NUMBER", SqlType.INTEGER, false, null))));
             fixture.commit(transaction -> transaction.execute("RENAME", Cancellation.never(), statement -> {
-                statement.schema().renameConstraint(fixture.tables.table(ForeignKeyFixture.CHILD), "FK", "GK");
+                statement.schema().constraints().renameConstraint(fixture.tables.table(ForeignKeyFixture.CHILD), "FK", "GK");
                 return 0;
             }));
             fixture.commit(transaction -> alter(
@@ -590,7 +590,7 @@ class OnlineForeignKeyTest {
             ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             writer.execute(() -> writer.transaction.execute("ADD FOREIGN KEY", Cancellation.never(), statement -> {
                 statement
-                        .schema()
+                        .schema().constraints()
                         .addForeignKey(fixture.tables.table(ForeignKeyFixture.CHILD), fixture.tables.foreignKey());
                 return 0;
             }));

@@ -65,7 +65,7 @@ class PublicationsTest {
 
     private static Consumer<StatementScope> create(String publication, String... tables) {
         return scope -> scope.schema()
-                .createPublication(new PublicationSpec(
+                .publications().create(new PublicationSpec(
                         publication,
                         Stream.of(tables).map(name -> table(scope, name)).toList(),
                         "file:///t",
@@ -76,7 +76,7 @@ class PublicationsTest {
     }
 
     private static Consumer<StatementScope> dropTable(String name, boolean cascade) {
-        return scope -> scope.schema().dropTables(List.of(table(scope, name)), cascade);
+        return scope -> Drops.tables(scope.schema(), List.of(table(scope, name)), cascade);
     }
 
     private static int execute(Transaction transaction, Consumer<StatementScope> body) {
@@ -142,16 +142,16 @@ class PublicationsTest {
     void altersAndDropsPublication() {
         commit(create("P", "T"));
         commit(scope -> scope.schema()
-                .alterPublication("P", current -> current.withPaused(true).withSchedule(5, 1, 2)));
+                .publications().alter("P", current -> current.withPaused(true).withSchedule(5, 1, 2)));
         PublicationDef publication = publication("P");
         assertNotNull(publication);
         assertTrue(publication.paused());
         assertEquals(5, publication.everyMillis());
-        commit(scope -> scope.schema().dropPublication("P"));
+        commit(scope -> scope.schema().publications().drop("P"));
         assertNull(publication("P"));
-        assertEquals(ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.schema().dropPublication("P")));
+        assertEquals(ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.schema().publications().drop("P")));
         assertEquals(
-                ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.schema().alterPublication("P", current -> current)));
+                ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.schema().publications().alter("P", current -> current)));
     }
 
     @Test

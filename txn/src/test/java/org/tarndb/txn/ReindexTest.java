@@ -53,7 +53,7 @@ class ReindexTest {
         commit(transaction -> transaction.execute(
                 "CREATE INDEX",
                 Cancellation.never(),
-                statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", unique))));
+                statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", unique))));
     }
 
     private void commit(Consumer<Transaction> body) {
@@ -242,7 +242,7 @@ class ReindexTest {
         Transaction ddl = db.begin();
         Call<?> drop = db.scheduler.actor("DDL").call(() -> {
             ddl.execute("DROP INDEX", Cancellation.never(), statement -> {
-                statement.schema().dropIndex(INDEX);
+                Drops.index(statement.schema(), INDEX);
                 return 0;
             });
             ddl.commit();
@@ -272,7 +272,7 @@ class ReindexTest {
         IndexBuild build = start();
         assertEquals(build, db.database.builds().find(INDEX));
         commit(transaction -> transaction.execute("RENAME", Cancellation.never(), statement -> {
-            statement.schema().renameIndex(INDEX, "J");
+            statement.schema().indexes().renameIndex(INDEX, "J");
             return 0;
         }));
         assertNull(db.database.builds().find(INDEX));
@@ -332,7 +332,7 @@ class ReindexTest {
         Call<?> commit = db.scheduler.actor("REINDEX").call(() -> {
             db.insert(transaction, 3, 30L);
             transaction.execute("REINDEX", Cancellation.never(), statement -> {
-                statement.schema().reindex(db.table(), "I");
+                statement.schema().indexes().reindex(db.table(), "I");
                 return 0;
             });
             db.update(transaction, 1, 11L);

@@ -419,7 +419,7 @@ class ReplicationTest {
             lsm.write((db, transaction) -> transaction.execute(
                     "CREATE INDEX",
                     Cancellation.never(),
-                    scope -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB("I", false))));
+                    scope -> scope.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", false))));
             lsm.write((db, transaction) -> db.insert(transaction, 1, 1L));
             Node follower = lsm.nodes.get(1);
             follower.run(follower.db.database::dump);

@@ -49,7 +49,7 @@ class SerializableTest {
 
     /** Creates an index on B and inserts the rows (0, 0), (10, 1), ..., (90, 9). */
     private void load(boolean unique) {
-        execute(scope -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB(INDEX.name(), unique)));
+        execute(scope -> scope.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB(INDEX.name(), unique)));
         for (long i = 0; i < 10; i++) {
             db.load(10 * i, i);
         }
@@ -366,7 +366,7 @@ class SerializableTest {
         Transaction transaction = serializable();
         count(view(transaction).scan(index(), entries(3, 3), false));
         execute(scope -> {
-            scope.schema().dropIndex(INDEX);
+            Drops.index(scope.schema(), INDEX);
             return 0;
         });
         db.insert(transaction, 11, 50L);
@@ -412,7 +412,7 @@ class SerializableTest {
         transaction.view().table(other).get(db.key(1));
         db.insert(transaction, 11, 50L);
         execute(scope -> {
-            scope.schema().dropTable(other);
+            Drops.table(scope.schema(), other);
             return 0;
         });
         assertTrue(assertFails(transaction).contains("Table \"U\""));

@@ -137,7 +137,7 @@ class SpillingBuildTest {
                 transaction.execute(
                         "CREATE INDEX",
                         Cancellation.never(),
-                        statement -> statement.schema().createIndex(db.table(), spec));
+                        statement -> statement.schema().indexes().createIndex(db.table(), spec));
                 transaction.commit();
             } catch (TarnException e) {
                 failure[0] = e;

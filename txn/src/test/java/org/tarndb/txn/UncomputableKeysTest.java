@@ -257,7 +257,7 @@ class UncomputableKeysTest {
             Call<?> call = writer.submit(() -> writer.transaction.execute(
                     "CREATE INDEX",
                     Cancellation.never(),
-                    statement -> statement.schema().createIndex(fixture.db.table(), kind.spec())));
+                    statement -> statement.schema().indexes().createIndex(fixture.db.table(), kind.spec())));
             TarnException failure = call.failure(TarnException.class);
             assertEquals(ErrorCode.DIVISION_BY_ZERO, failure.code());
             assertTrue(String.valueOf(failure.getMessage()).contains("(A) = (2)"), failure::getMessage);

@@ -3,8 +3,6 @@ package org.tarndb.liquibase;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
-import liquibase.CatalogAndSchema;
-import liquibase.Scope;
 import liquibase.change.AbstractSQLChange;
 import liquibase.change.Change;
 import liquibase.changelog.ChangeSet;
@@ -13,13 +11,9 @@ import liquibase.database.DatabaseConnection;
 import liquibase.database.core.PostgresDatabase;
 import liquibase.exception.DatabaseException;
 import liquibase.exception.LiquibaseException;
-import liquibase.executor.Executor;
-import liquibase.executor.ExecutorService;
 import liquibase.sql.visitor.SqlVisitor;
 import liquibase.sqlgenerator.SqlGeneratorFactory;
 import liquibase.statement.SqlStatement;
-import liquibase.statement.core.RawParameterizedSqlStatement;
-import liquibase.structure.core.Schema;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.TarnDriver;
 import org.tarndb.parser.OnlineStatements;
@@ -59,20 +53,6 @@ public final class TarnDatabase extends PostgresDatabase {
     @Override
     public boolean supportsTablespaces() {
         return false;
-    }
-
-    /** Drops the views first, because Liquibase cannot read the dependencies between them from Tarn's catalog. */
-    @Override
-    public void dropDatabaseObjects(CatalogAndSchema schema) throws LiquibaseException {
-        Executor executor =
-                Scope.getCurrentScope().getSingleton(ExecutorService.class).getExecutor("jdbc", this);
-        SqlStatement views = new RawParameterizedSqlStatement(
-                "SELECT format('%I.%I', table_schema, table_name) FROM information_schema.views WHERE table_schema = ?",
-                correctObjectName(schema.customize(this).getSchemaName(), Schema.class));
-        for (Object view : executor.queryForList(views, String.class)) {
-            executor.execute(new RawParameterizedSqlStatement("DROP VIEW IF EXISTS " + view + " CASCADE"));
-        }
-        super.dropDatabaseObjects(schema);
     }
 
     /** Runs a change set outside a transaction if it has only online statements, so that no other work loses atomicity. */

@@ -4,7 +4,6 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -18,6 +17,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
@@ -145,7 +145,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
     /** Looks up a name in a FROM clause and returns a {@link TableDef} or a {@link ViewDef}. */
     public SchemaObject requireRelation(QualifiedName name) {
         SchemaObject object = find(name);
-        if (object instanceof TableDef || object instanceof ViewDef) {
+        if (object != null && object.kind().hasRows()) {
             return object;
         }
         if (object instanceof SequenceDef sequence) {
@@ -163,9 +163,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
                         new ColumnDef("last_value", SqlType.BIGINT, true, null),
                         new ColumnDef("log_cnt", SqlType.BIGINT, true, null),
                         new ColumnDef("is_called", SqlType.BOOLEAN, true, null)),
-                "SELECT last_value, 0::bigint, is_called FROM pg_get_sequence_data("
-                        + SqlType.TEXT.literal(print(sequence.name())) + ")",
-                Set.of());
+                new StoredSql("SELECT last_value, 0::bigint, is_called FROM pg_get_sequence_data(" + SqlType.TEXT.literal(print(sequence.name())) + ")"));
     }
 
     /** Looks up the target of a statement that modifies rows. */

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -35,7 +36,7 @@ public record PgConstraint(
     /** Returns the ordinals of the constrained columns. */
     public List<Integer> columns() {
         if (check != null) {
-            return PgExpressions.columnsOf(check.sql(), table);
+            return check.condition().uses().stream().filter(used -> used.kind() == ObjectKind.COLUMN).map(column -> table.ordinalOfNumber(column.part())).toList();
         }
         return foreignKey == null ? indexColumns() : foreignKey.columns();
     }

@@ -1,17 +1,12 @@
 package org.tarndb.planner.catalog;
 
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Precedence;
 import org.tarndb.parser.error.ParseException;
-import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.TableDef;
 
 /** Stored expressions in the form that PostgreSQL displays. Only the outermost operation is adapted. */
 public final class PgExpressions {
@@ -41,13 +36,4 @@ public final class PgExpressions {
                 : sql;
     }
 
-    /** Returns the ordinals of the columns that an expression uses. */
-    static List<Integer> columnsOf(String sql, TableDef table) {
-        Set<Integer> ordinals = new LinkedHashSet<>();
-        SqlPrinter.print(new SqlParser().parseExpression(sql), name -> {
-            ordinals.add(table.ordinalOf(name.text()));
-            return name;
-        });
-        return List.copyOf(ordinals);
-    }
 }

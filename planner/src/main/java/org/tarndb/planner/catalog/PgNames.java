@@ -4,11 +4,15 @@ import static org.tarndb.parser.Identifiers.quote;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -100,5 +104,35 @@ public record PgNames(PgObjects objects, SearchPath path) {
         return modifier == null
                 ? type.type().toString().replace("bpchar", "character")
                 : TypeOids.withModifier(type.type(), modifier.intValue()).toString();
+    }
+
+    /** Returns the kind, schema, name and qualified identity of an object, as {@code pg_identify_object} does. */
+    public @Nullable Object[] identify(PgObjects.Location location) {
+        if (location.classOid() == PgObjects.PG_REWRITE_OID) {
+            PgRelation view = objects.relation(location.oid() - 1);
+            return new @Nullable Object[] {"rule", null, null, view == null ? null : "\"_RETURN\" on " + qualified(view.name())};
+        }
+        PgType type = location.classOid() == PgObjects.PG_TYPE_OID ? objects.type(location.oid()) : null;
+        if (type != null && type.definition() != null) {
+            String identity = type.element() == null ? qualified(type.name()) : qualified(type.element().name()) + "[]";
+            return new Object[] {"type", quote(type.name().schema()), quote(type.name().name()), identity};
+        }
+        ObjectAddress address = objects.addressAt(location);
+        if (address == null) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "only user-defined objects can be identified");
+        }
+        String name = quote(Objects.requireNonNull(objects.catalog().nameOf(address)));
+        if (address.kind() == ObjectKind.SCHEMA) {
+            return new @Nullable Object[] {"schema", null, name, name};
+        }
+        SchemaObject object = objects.catalog().containerOf(address);
+        String schema = quote(object.name().schema());
+        String kind = object.kind().label();
+        return switch (address.kind()) {
+            case COLUMN -> new Object[] {kind + " column", schema, quote(object.name().name()), qualified(object.name()) + "." + name};
+            case CONSTRAINT -> new @Nullable Object[] {kind + " constraint", schema, null, name + " on " + qualified(object.name())};
+            case DEFAULT -> new @Nullable Object[] {"default value", null, null, "for " + qualified(object.name()) + "." + name};
+            default -> new Object[] {address.kind().label(), schema, name, schema + "." + name};
+        };
     }
 }

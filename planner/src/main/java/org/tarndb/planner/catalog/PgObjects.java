@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -34,7 +35,7 @@ import org.tarndb.storage.type.TypeOids;
 /**
  * The objects of one catalog with their OIDs. Immutable.
  *
- * <p>An OID is derived from the object ID where there is one. The OIDs of schemas, checks, defaults and enum labels are
+ * <p>An OID is derived from the object ID where there is one. The OIDs of schemas, defaults and enum labels are
  * hashes of their names, so they change with a rename.
  */
 public final class PgObjects {
@@ -43,8 +44,10 @@ public final class PgObjects {
     public static final long PG_CLASS_OID = 1259;
     public static final long PG_CONSTRAINT_OID = 2606;
 
-    private static final long PG_TYPE_OID = 1247;
+    public static final long PG_TYPE_OID = 1247;
+    private static final long PG_ATTRDEF_OID = 2604;
     private static final long PG_NAMESPACE_OID = 2615;
+    public static final long PG_REWRITE_OID = 2618;
     private static final long BUILT_IN_USER_OID = 10;
     private static final long FIRST_SYSTEM_VIEW_OID = 13001;
     private static final long FIRST_HASHED_OID = 1 << 30;
@@ -55,12 +58,16 @@ public final class PgObjects {
             entry("pg_proc", 1255L),
             entry("pg_class", PG_CLASS_OID),
             entry("pg_database", 1262L),
-            entry("pg_attrdef", 2604L),
+            entry("pg_attrdef", PG_ATTRDEF_OID),
+ entry("pg_depend", 2608L),
+ entry("pg_rewrite", PG_REWRITE_OID),
             entry("pg_constraint", PG_CONSTRAINT_OID),
             entry("pg_namespace", PG_NAMESPACE_OID));
 
-    /** A comment, with the OID of the view that lists its object. {@code column} starts at 1, or is 0 for the object. */
-    public record Description(long oid, long classOid, int column, String text) {}
+    /** An object as PostgreSQL identifies it: the OID of the view that lists it, its OID, and a column number or 0. */
+    public record Location(long classOid, long oid, long column) {}
+
+    public record Description(Location location, String text) {}
 
     private final Catalog catalog;
     private final Map<String, Long> schemas =
@@ -71,6 +78,7 @@ public final class PgObjects {
     private final Map<Long, PgType> types = new LinkedHashMap<>();
     private final Map<ObjectName, PgType> typesByName = new HashMap<>();
     private final Map<List<Long>, Description> descriptions = new LinkedHashMap<>();
+    private final Map<Location, ObjectAddress> addresses = new HashMap<>();
     private final Set<Long> hashedOids = new HashSet<>();
 
     public PgObjects(Catalog catalog, Map<ObjectName, List<ColumnDef>> systemViews) {
@@ -94,12 +102,19 @@ public final class PgObjects {
         catalog.objects().forEach(this::addObject);
         catalog.tables().forEach(this::addIndexes);
         catalog.tables().forEach(this::addConstraints);
+        Stream.concat(catalog.schemas().stream().map(ObjectAddress::schema), catalog.objects().stream().map(ObjectAddress::of))
+                .flatMap(address -> Stream.concat(Stream.of(address), catalog.partsOf(address).stream()))
+                .forEach(address -> addresses.put(locate(address), address));
+        catalog.comments().forEach((address, text) -> Stream.ofNullable(locate(address)).forEach(location -> descriptions.put(List.of(location.oid, location.column), new Description(location, text))));
     }
 
     private void addSchema(String name) {
-        long oid = name.equals(Catalog.DEFAULT_SCHEMA) ? 2200 : uniqueOid(0, name);
+        long oid = name.equals(Catalog.DEFAULT_SCHEMA) ? 2200 : hashedOid(0, name);
+        while (!hashedOids.add(oid)) {
+ oid++;
+ }
         schemas.put(name, oid);
-        addComment(ObjectAddress.schema(name), oid, PG_NAMESPACE_OID, 0);
+        
     }
 
     private void addObject(SchemaObject object) {
@@ -115,20 +130,13 @@ public final class PgObjects {
         } else {
             add(PgRelation.of(object));
         }
-        addComment(ObjectAddress.of(object), oid, object instanceof TypeDef ? PG_TYPE_OID : PG_CLASS_OID, 0);
-        for (int i = 0; i < object.columns().size(); i++) {
-            addComment(
-                    ObjectAddress.column(object, object.columns().get(i).name()),
-                    oid,
-                    PG_CLASS_OID,
-                    object.columnNumber(i));
-        }
+        
     }
 
     /** Omits the indexes that Tarn creates for foreign keys, because schema tools would try to drop them. */
     private void addIndexes(TableDef table) {
         if (table.hasPrimaryKey()) {
-            addIndex(PgRelation.ofPrimaryKey(table));
+            addIndex(PgRelation.of(table, table.primaryKeyIndex()));
         }
         table.indexes().stream()
                 .filter(index -> !index.isReplacement() && !index.isOwnedByForeignKey())
@@ -138,7 +146,7 @@ public final class PgObjects {
     private void addIndex(PgRelation relation) {
         IndexDef index = relation.requireIndex();
         add(relation);
-        addComment(ObjectAddress.index(index), relation.oid(), PG_CLASS_OID, 0);
+        
         if (index.constraint() && index.isActive()) {
             add(new PgConstraint(relation.oid() + 1, index.name(), relation.table(), relation, null, null));
         }
@@ -146,7 +154,7 @@ public final class PgObjects {
 
     private void addConstraints(TableDef table) {
         for (CheckDef check : table.checks()) {
-            add(new PgConstraint(uniqueOid(table.id(), check.name()), check.name(), table, null, null, check));
+            add(new PgConstraint(TypeOids.ofObject(check.id()), check.name(), table, null, null, check));
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             add(new PgConstraint(
@@ -166,11 +174,7 @@ public final class PgObjects {
 
     private void add(PgConstraint constraint) {
         constraints.put(constraint.oid(), constraint);
-        addComment(
-                ObjectAddress.constraint(constraint.table(), constraint.name()),
-                constraint.oid(),
-                PG_CONSTRAINT_OID,
-                0);
+        
     }
 
     private void add(PgType type) {
@@ -181,19 +185,27 @@ public final class PgObjects {
         }
     }
 
-    private void addComment(ObjectAddress address, long oid, long classOid, int column) {
-        String text = catalog.comment(address);
-        if (text != null) {
-            descriptions.put(List.of(oid, (long) column), new Description(oid, classOid, column, text));
-        }
+    /** Returns the identity of an object in {@code pg_catalog}, or null if no view lists it. */
+    public @Nullable Location locate(ObjectAddress address) {
+        long oid = TypeOids.ofObject(address.id());
+        long indexOid = PgRelation.indexOid(address.id(), address.part());
+        return switch (address.kind()) {
+            case DATABASE, PUBLISHED_TABLE -> null;
+            case SCHEMA -> new Location(PG_NAMESPACE_OID, schemas.getOrDefault(address.name(), 0L), 0);
+            case TABLE, VIEW, SEQUENCE, COLUMN -> new Location(PG_CLASS_OID, oid, address.part());
+            case TYPE -> new Location(PG_TYPE_OID, oid, 0);
+            case DEFAULT -> new Location(PG_ATTRDEF_OID, hashedOid(oid, Objects.requireNonNull(catalog.nameOf(address))), 0);
+            case INDEX -> relations.containsKey(indexOid) ? new Location(PG_CLASS_OID, indexOid, 0) : null;
+            case CONSTRAINT -> {
+                long constraint = relations.containsKey(indexOid) ? indexOid + 1 : indexOid;
+                yield constraints.containsKey(constraint) ? new Location(PG_CONSTRAINT_OID, constraint, 0) : null;
+            }
+        };
     }
 
-    private long uniqueOid(long parent, String name) {
-        long oid = hashedOid(parent, name);
-        while (!hashedOids.add(oid)) {
-            oid++;
-        }
-        return oid;
+    /** Returns the user-defined object at a location, or null. */
+    public @Nullable ObjectAddress addressAt(Location location) {
+        return addresses.get(location);
     }
 
     /** Returns an OID for a named part of an object. Collisions are rare but possible. */

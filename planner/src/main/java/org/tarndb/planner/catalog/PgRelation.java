@@ -16,7 +16,6 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
-import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -39,22 +38,6 @@ public record PgRelation(
 
     static PgRelation of(SchemaObject object) {
         return new PgRelation(TypeOids.ofObject(object.id()), object.name(), object.columns(), object, null);
-    }
-
-    static PgRelation ofPrimaryKey(TableDef table) {
-        List<IndexColumn> key = table.primaryKey().stream()
-                .map(ordinal -> new IndexColumn(ordinal, false, false))
-                .toList();
-        return of(
-                table,
-                new IndexDef(
-                        ForeignKeyDef.PRIMARY_KEY,
-                        table.primaryKeyName(),
-                        table.id(),
-                        key,
-                        true,
-                        true,
-                        IndexState.ACTIVE));
     }
 
     static PgRelation of(TableDef table, IndexDef index) {

@@ -16,7 +16,6 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.SessionLocks;
@@ -56,9 +55,9 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
         user.requireAny(relation, sufficientPrivileges());
         session.lock(relation.id(), LockMode.valueOf(node.mode().name()), node.nowait());
         if (relation instanceof ViewDef view) {
-            view.dependencies().stream().map(ObjectAddress::id).distinct().forEach(id -> {
+            view.query().uses().stream().map(ObjectAddress::id).distinct().forEach(id -> {
                 SchemaObject used = catalog(session).object(id);
-                if (used instanceof TableDef || used instanceof ViewDef) {
+                if (used != null && used.kind().hasRows()) {
                     lock(session, used, user.asOwnerOf(view));
                 }
             });

@@ -23,7 +23,6 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
@@ -105,12 +104,8 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
             tables.add(table);
         }
         tables.forEach(table -> user.require(table, Privilege.TRUNCATE));
-        for (SequenceDef sequence : names.catalog().objects(SequenceDef.class)) {
-            if (node.restartIdentity()
-                    && sequence.owner() != null
-                    && tables.contains(names.catalog().table(sequence.owner().id()))) {
-                user.requireOwner(sequence);
-            }
+        if (node.restartIdentity()) {
+            tables.forEach(table -> names.catalog().sequencesOf(table).forEach(user::requireOwner));
         }
     }
 

@@ -19,12 +19,16 @@ final class PgCatalog {
     private static final String EMPTY_VIEWS = """
             pg_auth_members: oid oid, roleid oid, member oid, grantor oid, admin_option bool, inherit_option bool,
                 set_option bool;
+            pg_cast: oid oid, castsource oid, casttarget oid, castfunc oid, castcontext text, castmethod text;
             pg_default_acl: oid oid, defaclrole oid, defaclnamespace oid, defaclobjtype text, defaclacl text[];
             pg_extension: oid oid, extname name, extowner oid, extnamespace oid, extrelocatable bool, extversion text;
             pg_foreign_table: ftrelid oid, ftserver oid, ftoptions text[];
             pg_inherits: inhrelid oid, inhparent oid, inhseqno int4, inhdetachpending bool;
             pg_matviews: schemaname name, matviewname name, matviewowner name, tablespace name, hasindexes bool,
                 ispopulated bool, definition text;
+            pg_opclass: oid oid, opcmethod oid, opcname name, opcnamespace oid, opcdefault bool;
+            pg_operator: oid oid, oprname name, oprnamespace oid;
+            pg_opfamily: oid oid, opfmethod oid, opfname name, opfnamespace oid;
             pg_partitioned_table: partrelid oid, partstrat text, partnatts int2, partdefid oid, partattrs int2vector;
             pg_policy: oid oid, polname name, polrelid oid, polcmd text, polpermissive bool, polroles oid[],
                 polqual text, polwithcheck text;
@@ -33,7 +37,6 @@ final class PgCatalog {
             pg_publication_namespace: oid oid, pnpubid oid, pnnspid oid;
             pg_publication_rel: oid oid, prpubid oid, prrelid oid, prqual text, prattrs int2vector;
             pg_range: rngtypid oid, rngsubtype oid, rngmultitypid oid, rngcollation oid;
-            pg_rewrite: oid oid, rulename name, ev_class oid, ev_type text, ev_enabled text, is_instead bool;
             pg_shdescription: objoid oid, classoid oid, description text;
             pg_statistic_ext: oid oid, stxrelid oid, stxname name, stxnamespace oid, stxowner oid, stxkeys int2vector,
                 stxstattarget int2, stxkind text[];
@@ -115,9 +118,9 @@ final class PgCatalog {
 
     private static ViewBuilder<?> descriptions() {
         return view("pg_description", scan -> scan.objects().descriptions())
-                .column("objoid oid", PgObjects.Description::oid)
-                .column("classoid oid", PgObjects.Description::classOid)
-                .column("objsubid int4", PgObjects.Description::column)
+                .column("objoid oid", d -> d.location().oid())
+                .column("classoid oid", d -> d.location().classOid())
+                .column("objsubid int4", d -> d.location().column())
                 .column("description text", PgObjects.Description::text);
     }
 

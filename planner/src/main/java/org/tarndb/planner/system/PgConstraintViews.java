@@ -9,25 +9,28 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgObjects.Location;
 import org.tarndb.planner.catalog.PgRelation;
-import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.planner.catalog.PgType;
+import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.TypeOids;
 
 /** The views of {@code pg_catalog} that describe indexes, constraints and dependencies. */
 final class PgConstraintViews {
-    /** The dependency of an object on a table column, whose number is 0 for the whole table. */
-    private record Dependency(long classOid, long oid, TableDef table, long column, char type) {}
+    private record Edge(Location dependent, Location referenced, Dependency.Type type) {}
 
     private PgConstraintViews() {}
 
     static List<ViewBuilder<?>> all() {
-        return List.of(index(), indexes(), constraints(), dependencies());
+        return List.of(index(), indexes(), constraints(), dependencies(), rules());
     }
 
     /** Returns the numbers of columns, with 0 for an index expression. */
@@ -127,45 +130,53 @@ final class PgConstraintViews {
         };
     }
 
-    private static ViewBuilder<?> dependencies() {
-        return view("pg_depend", scan -> dependenciesIn(scan.objects()).stream())
-                .column("classid oid", Dependency::classOid)
-                .column("objid oid", Dependency::oid)
-                .constants("objsubid int4=0")
-                .column("refclassid oid", d -> PgObjects.PG_CLASS_OID)
-                .column("refobjid oid", d -> TypeOids.ofObject(d.table.id()))
-                .column("refobjsubid int4", Dependency::column)
-                .column("deptype text", Dependency::type);
+    /** Lists the rule that implements each view in PostgreSQL, through which clients find the view's dependencies. */
+    private static ViewBuilder<?> rules() {
+        return view("pg_rewrite", scan -> scan.objects().catalog().objects(ViewDef.class).stream())
+                .column("oid oid", view -> ruleOf(view).oid())
+                .column("rulename name", view -> "_RETURN")
+                .column("ev_class oid", view -> TypeOids.ofObject(view.id()))
+                .constants("ev_type text=1, ev_enabled text=O, is_instead bool=t");
     }
 
-    /** Returns the sequences, indexes and constraints that are dropped with a column. */
-    private static List<Dependency> dependenciesIn(PgObjects objects) {
-        List<Dependency> rows = new ArrayList<>();
-        Catalog catalog = objects.catalog();
-        for (SequenceDef sequence : catalog.objects(SequenceDef.class)) {
-            ObjectAddress owner = sequence.owner();
-            if (owner != null && catalog.object(owner.id()) instanceof TableDef table) {
-                rows.add(new Dependency(
-                        PgObjects.PG_CLASS_OID,
-                        TypeOids.ofObject(sequence.id()),
-                        table,
-                        table.columnNumber(table.ordinalOf(owner.name())),
-                        sequence.isIdentityIn(catalog) ? 'i' : 'a'));
+    private static Location ruleOf(SchemaObject view) {
+        return new Location(PgObjects.PG_REWRITE_OID, TypeOids.ofObject(view.id()) + 1, 0);
+    }
+
+    private static ViewBuilder<?> dependencies() {
+        return view("pg_depend", scan -> scan.objects().catalog().objects().stream().flatMap(object -> edgesOf(object, scan.objects()).stream()))
+                .column("classid oid", edge -> edge.dependent.classOid())
+                .column("objid oid", edge -> edge.dependent.oid())
+                .column("objsubid int4", edge -> edge.dependent.column())
+                .column("refclassid oid", edge -> edge.referenced.classOid())
+                .column("refobjid oid", edge -> edge.referenced.oid())
+                .column("refobjsubid int4", edge -> edge.referenced.column())
+                .column("deptype text", edge -> Character.toLowerCase(edge.type.name().charAt(0)));
+    }
+
+    /** Translates the dependencies of an object. PostgreSQL also has objects for array types and the rules of views. */
+    private static List<Edge> edgesOf(SchemaObject object, PgObjects objects) {
+        List<Edge> edges = new ArrayList<>();
+        Location own = Objects.requireNonNull(objects.locate(ObjectAddress.of(object)));
+        PgType type = objects.type(own.oid());
+        if (type != null) {
+            edges.add(new Edge(new Location(PgObjects.PG_TYPE_OID, type.arrayOid(), 0), own, Dependency.Type.INTERNAL));
+        } else if (object.kind() == ObjectKind.VIEW) {
+            edges.add(new Edge(ruleOf(object), own, Dependency.Type.INTERNAL));
+        }
+        List<Dependency> dependencies = objects.catalog().dependenciesOf(object);
+        for (Dependency dependency : dependencies) {
+            ObjectAddress source = dependency.dependent();
+            ObjectAddress target = dependency.referenced();
+            Location from = source.kind() == ObjectKind.VIEW && target.kind() != ObjectKind.SCHEMA ? ruleOf(object) : objects.locate(source);
+            Location to = source.kind() == ObjectKind.COLUMN
+                    ? new Location(PgObjects.PG_TYPE_OID, TypeOids.of(object.columns().get(object.ordinalOfNumber(source.part())).type()), 0)
+                    : objects.locate(target);
+            boolean impliedByColumn = source.kind() == ObjectKind.VIEW && target.kind().hasRows() && dependencies.stream().anyMatch(other -> other.referenced().kind() == ObjectKind.COLUMN && other.referenced().id() == target.id());
+            if (from != null && to != null && !impliedByColumn) {
+                edges.add(new Edge(from, to, dependency.type()));
             }
         }
-        for (PgRelation index : objects.relations('i')
-                .filter(i -> !i.requireIndex().constraint())
-                .toList()) {
-            for (long column : numbers(index.table(), PgRelation.ordinals(index.requireIndex()))) {
-                rows.add(new Dependency(PgObjects.PG_CLASS_OID, index.oid(), index.table(), column, 'a'));
-            }
-        }
-        for (PgConstraint constraint : objects.constraints().toList()) {
-            for (long column : numbers(constraint.table(), constraint.columns())) {
-                rows.add(
-                        new Dependency(PgObjects.PG_CONSTRAINT_OID, constraint.oid(), constraint.table(), column, 'a'));
-            }
-        }
-        return rows;
+        return edges;
     }
 }

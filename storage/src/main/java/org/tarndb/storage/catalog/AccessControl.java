@@ -1,7 +1,6 @@
 package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,12 +20,12 @@ public final class AccessControl {
     /** The state of a new database, in which every user may look up the objects of the default schema. */
     public static final AccessControl INITIAL = new AccessControl(
             new TreeMap<>(Map.of(UserDef.BUILT_IN.id(), UserDef.BUILT_IN)),
-            Map.of(ObjectAddress.schema(Catalog.DEFAULT_SCHEMA), publicSchemaAcl()));
+            AddressMap.of(Map.of(ObjectAddress.schema(Catalog.DEFAULT_SCHEMA), publicSchemaAcl())));
 
     private final SortedMap<Long, UserDef> users;
-    private final Map<ObjectAddress, Acl> acls;
+    private final AddressMap<Acl> acls;
 
-    private AccessControl(SortedMap<Long, UserDef> users, Map<ObjectAddress, Acl> acls) {
+    private AccessControl(SortedMap<Long, UserDef> users, AddressMap<Acl> acls) {
         this.users = users;
         this.acls = acls;
     }
@@ -82,7 +81,7 @@ public final class AccessControl {
 
     /** Returns the objects that a user, other than the built-in administrator, owns or has privileges on. */
     public List<ObjectAddress> dependentsOf(long userId) {
-        return acls.keySet().stream()
+        return acls.toMap().keySet().stream()
                 .filter(address -> acl(address).users().contains(userId))
                 .toList();
     }
@@ -100,30 +99,23 @@ public final class AccessControl {
     }
 
     public AccessControl withAcl(ObjectAddress address, Acl acl) {
-        Map<ObjectAddress, Acl> changed = new LinkedHashMap<>(acls);
-        changed.put(address, acl);
-        return new AccessControl(users, changed);
+        return new AccessControl(users, acls.with(address, acl));
     }
 
-    AccessControl retaining(Predicate<ObjectAddress> exists) {
-        if (acls.keySet().stream().allMatch(exists)) {
-            return this;
-        }
-        Map<ObjectAddress, Acl> changed = new LinkedHashMap<>(acls);
-        changed.keySet().removeIf(exists.negate());
-        return new AccessControl(users, changed);
+    AccessControl retaining(long id, Predicate<ObjectAddress> exists) {
+        return new AccessControl(users, acls.retaining(id, exists));
     }
 
     record StoredAccess(
             @Stored(1) SortedMap<Long, UserDef> users,
             @Stored(2) Map<ObjectAddress, Acl> acls) implements Supplier<AccessControl> {
         StoredAccess(AccessControl access) {
-            this(access.users, access.acls);
+            this(access.users, access.acls.toMap());
         }
 
         @Override
         public AccessControl get() {
-            return new AccessControl(users, acls);
+            return new AccessControl(users, AddressMap.of(acls));
         }
     }
 }

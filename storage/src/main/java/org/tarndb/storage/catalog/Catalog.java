@@ -3,23 +3,25 @@ package org.tarndb.storage.catalog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.StoredAs;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * The schema objects of one database version.
  *
  * <p>Immutable: the {@code with} methods return a new catalog. Versions share one instance until the schema changes, so
- * callers can detect schema changes by comparing references.
+ * callers can detect schema changes by comparing references. A change to an object takes time proportional to its
+ * size, not to the number of objects. See docs/internals/catalog.md.
  */
 @StoredAs(CatalogCodec.StoredCatalog.class)
 public final class Catalog {
@@ -32,52 +34,34 @@ public final class Catalog {
     public static final String PG_CATALOG = "pg_catalog";
 
     private final SortedSet<String> schemas;
-    private final Map<Long, TableDef> tablesById;
-    private final Map<Long, SchemaObject> objectsById;
-    private final Map<ObjectName, SchemaObject> objectsByName;
-    private final Map<ObjectName, IndexDef> indexesByName;
-    /** The names of primary keys and of indexes other than those created for foreign keys. */
-    private final Set<ObjectName> keyNames = new HashSet<>();
-
-    private final Map<ObjectName, TableDef> tablesByConstraint;
-    /** Incoming foreign keys by ID of the referenced table. */
-    private final Map<Long, List<ForeignKeyReference>> references;
+    private final ObjectGraph graph;
 
     private final boolean hasTemporarySchemas;
     private final long lastObjectId;
     private final SortedMap<String, String> properties;
     private final SortedMap<String, PublicationDef> publications;
-    private final Map<ObjectAddress, String> comments;
+    private final AddressMap<String> comments;
     private final AccessControl access;
+    /** The result of {@link #tables()}, once computed. */
+    private volatile @Nullable List<TableDef> tables;
 
+    /** Creates a catalog that takes ownership of the collections. */
     Catalog(
             SortedSet<String> schemas,
-            Map<Long, SchemaObject> objectsById,
+            ObjectGraph graph,
             long lastObjectId,
             SortedMap<String, String> properties,
             SortedMap<String, PublicationDef> publications,
-            Map<ObjectAddress, String> comments,
+            AddressMap<String> comments,
             AccessControl access) {
         this.publications = Collections.unmodifiableSortedMap(publications);
         this.properties = Collections.unmodifiableSortedMap(properties);
         this.schemas = Collections.unmodifiableSortedSet(schemas);
-        this.objectsById = Collections.unmodifiableMap(objectsById);
-        this.tablesById = new LinkedHashMap<>();
-        this.hasTemporarySchemas = schemas.stream().anyMatch(SearchPath::isTemporary);
+        this.graph = graph;
+        this.hasTemporarySchemas = schemas.tailSet(SearchPath.TEMPORARY_ALIAS + "_").stream().findFirst().filter(SearchPath::isTemporary).isPresent();
         this.lastObjectId = lastObjectId;
-        this.objectsByName = new LinkedHashMap<>();
-        this.indexesByName = new LinkedHashMap<>();
-        this.tablesByConstraint = new LinkedHashMap<>();
-        this.references = new LinkedHashMap<>();
-        for (SchemaObject object : objectsById.values()) {
-            objectsByName.put(object.name(), object);
-            if (object instanceof TableDef table) {
-                addToLookupMaps(table);
-            }
-        }
-        this.comments = new LinkedHashMap<>(comments);
-        this.comments.keySet().removeIf(address -> !address.existsIn(this));
-        this.access = access.retaining(address -> address.existsIn(this));
+        this.comments = comments;
+        this.access = access;
     }
 
     /** Returns whether a schema is built in. Such schemas are not among {@link #schemas()}. */
@@ -85,49 +69,14 @@ public final class Catalog {
         return schema.equals(INFORMATION_SCHEMA) || schema.equals(PG_CATALOG);
     }
 
-    private void addToLookupMaps(TableDef table) {
-        String schema = table.name().schema();
-        tablesById.put(table.id(), table);
-        if (table.hasPrimaryKey()) {
-            tablesByConstraint.put(new ObjectName(schema, table.primaryKeyName()), table);
-            keyNames.add(new ObjectName(schema, table.primaryKeyName()));
-        }
-        for (IndexDef index : table.indexes()) {
-            if (index.isReplacement()) {
-                continue;
-            }
-            ObjectName name = new ObjectName(schema, index.name());
-            if (index.isOwnedByForeignKey()) {
-                indexesByName.putIfAbsent(name, index);
-            } else {
-                indexesByName.put(name, index);
-                keyNames.add(name);
-            }
-            if (index.isUniqueConstraint()) {
-                tablesByConstraint.put(new ObjectName(schema, index.name()), table);
-            }
-        }
-        for (CheckDef check : table.checks()) {
-            tablesByConstraint.put(new ObjectName(schema, check.name()), table);
-        }
-        for (ForeignKeyDef key : table.foreignKeys()) {
-            tablesByConstraint.put(new ObjectName(schema, key.name()), table);
-            references
-                    .computeIfAbsent(key.referencedTableId(), id -> new ArrayList<>(2))
-                    .add(new ForeignKeyReference(table, key));
-        }
-    }
-
     /** Returns the catalog of a new database, which contains only the default schema. */
     public static Catalog empty() {
         return new Catalog(
                 new TreeSet<>(List.of(DEFAULT_SCHEMA)),
-                new LinkedHashMap<>(),
-                0,
+                ObjectGraph.of(List.of()), 0,
                 new TreeMap<>(),
                 new TreeMap<>(),
-                Map.of(),
-                AccessControl.INITIAL);
+                AddressMap.of(Map.of()), AccessControl.INITIAL);
     }
 
     public SortedSet<String> schemas() {
@@ -136,20 +85,25 @@ public final class Catalog {
 
     /** Returns all tables in creation order. */
     public Collection<TableDef> tables() {
-        return Collections.unmodifiableCollection(tablesById.values());
+        List<TableDef> all = tables;
+        if (all == null) {
+            all = objects(TableDef.class);
+            tables = all;
+        }
+        return all;
     }
 
     public @Nullable TableDef table(long id) {
-        return tablesById.get(id);
+        return object(id) instanceof TableDef table ? table : null;
     }
 
     public @Nullable TableDef table(ObjectName name) {
-        return objectsByName.get(name) instanceof TableDef table ? table : null;
+        return object(name) instanceof TableDef table ? table : null;
     }
 
-    /** Returns all tables, views, sequences and types in creation order. */
+    /** Returns all schema objects in creation order. */
     public Collection<SchemaObject> objects() {
-        return objectsById.values();
+        return graph.outlines().values().stream().map(outline -> outline.object).toList();
     }
 
     /** Returns the objects of one class in creation order. */
@@ -158,20 +112,96 @@ public final class Catalog {
     }
 
     public @Nullable SchemaObject object(long id) {
-        return objectsById.get(id);
+        return graph.object(id);
     }
 
+    /** Returns the table, view, sequence or type with a name, or null. */
     public @Nullable SchemaObject object(ObjectName name) {
-        return objectsByName.get(name);
+        List<ObjectAddress> found = find(Namespace.RELATION, name);
+        return found.isEmpty() || found.get(0).kind().isPart() ? null : object(found.get(0).id());
+    }
+
+    /** Returns the objects and parts that have a name, in the creation order of the objects. */
+    public List<ObjectAddress> find(Namespace namespace, ObjectName name) {
+        return graph.names().get(new Outline.Name(namespace, name));
+    }
+
+    /** Returns the part of an object that has a name, or null. */
+    public @Nullable ObjectAddress findPart(long id, Namespace namespace, String name) {
+        Outline outline = graph.outlines().get(id);
+        return outline == null ? null : outline.names.get(new Outline.Name(namespace, new ObjectName(outline.object.name().schema(), name)));
+    }
+
+    /** Returns the unqualified name of an object or part, or null if it does not exist. */
+    public @Nullable String nameOf(ObjectAddress address) {
+        if (address.id() == 0) {
+            return address.kind() != ObjectKind.SCHEMA || schemas.contains(address.name()) ? address.name() : null;
+        }
+        Outline outline = graph.outlines().get(address.id());
+        return outline == null ? null : outline.parts.get(address);
+    }
+
+    public boolean contains(ObjectAddress address) {
+        return nameOf(address) != null;
+    }
+
+    /** Returns the existing schema object that an address denotes or is a part of. */
+    public SchemaObject containerOf(ObjectAddress address) {
+        return Objects.requireNonNull(object(address.id()));
+    }
+
+    /** Returns the columns, defaults, indexes and constraints of a schema object, or nothing for another address. */
+    public List<ObjectAddress> partsOf(ObjectAddress address) {
+        Outline outline = address.kind().isPart() ? null : graph.outlines().get(address.id());
+        return outline == null ? List.of() : outline.parts.keySet().stream().skip(1).toList();
+    }
+
+    /** Returns the dependencies of a schema object and of its parts. */
+    public List<Dependency> dependenciesOf(SchemaObject object) {
+        return Objects.requireNonNull(graph.outlines().get(object.id())).dependencies.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the dependencies on an object or part. Those on an object do not include those on its parts. */
+    public List<Dependency> dependentsOf(ObjectAddress address) {
+        List<Dependency> found = new ArrayList<>();
+        graph.dependents().get(address).forEach(found::addAll);
+        for (PublicationDef publication : publications.values()) {
+            if (address.kind() == ObjectKind.TABLE && publication.tableIds().contains(address.id())) {
+                found.add(new Dependency(new ObjectAddress(ObjectKind.PUBLISHED_TABLE, 0, address.id(), publication.name()), address, Dependency.Type.NORMAL));
+            }
+        }
+        return found;
+    }
+
+    /** Returns the distinct schema objects that have a normal dependency on an address, in creation order. */
+    public List<SchemaObject> usersOf(ObjectAddress address) {
+        return graph.dependents().get(address).stream()
+                .filter(edges -> edges.stream().anyMatch(edge -> edge.type() == Dependency.Type.NORMAL))
+                .map(edges -> containerOf(edges.get(0).dependent()))
+                .toList();
+    }
+
+    /** Returns the target of an object's internal dependency, or null. */
+    public @Nullable ObjectAddress ownerOf(ObjectAddress address) {
+        Outline outline = graph.outlines().get(address.id());
+        return outline == null ? null : outline.owners.get(address);
+    }
+
+    /** Returns the sequences that the columns of a table own. */
+    public List<SequenceDef> sequencesOf(SchemaObject table) {
+        return partsOf(ObjectAddress.of(table)).stream().flatMap(this::sequencesOf).toList();
+    }
+
+    private Stream<SequenceDef> sequencesOf(ObjectAddress column) {
+        return dependentsOf(column).stream()
+                .map(Dependency::dependent)
+                .filter(dependent -> dependent.kind() == ObjectKind.SEQUENCE)
+                .map(dependent -> (SequenceDef) containerOf(dependent));
     }
 
     /** Returns the first sequence that a column owns, or null. */
     public @Nullable SequenceDef sequenceOf(SchemaObject table, String column) {
-        ObjectAddress owner = ObjectAddress.column(table, column);
-        return objects(SequenceDef.class).stream()
-                .filter(sequence -> owner.equals(sequence.owner()))
-                .findFirst()
-                .orElse(null);
+        return sequencesOf(ObjectAddress.column(table, column)).findFirst().orElse(null);
     }
 
     public @Nullable String comment(ObjectAddress address) {
@@ -180,19 +210,18 @@ public final class Catalog {
 
     /** Returns all comments. A comment disappears with its object. */
     public Map<ObjectAddress, String> comments() {
-        return Collections.unmodifiableMap(comments);
+        return comments.toMap();
     }
 
     /** Returns a copy with a comment set, or removed if the text is null. */
     public Catalog withComment(ObjectAddress address, @Nullable String text) {
-        Map<ObjectAddress, String> changed = new LinkedHashMap<>(comments);
-        changed.compute(address, (key, old) -> text);
-        return new Catalog(schemas, objectsById, lastObjectId, properties, publications, changed, access);
+        AddressMap<String> changed = contains(address) ? comments.with(address, text) : comments;
+        return new Catalog(schemas, graph, lastObjectId, properties, publications, changed, access);
     }
 
     /** Returns whether a table, view, sequence, type, primary key or index prevents reusing the name. */
     public boolean isNameInUse(ObjectName name) {
-        return objectsByName.containsKey(name) || keyNames.contains(name);
+        return !find(Namespace.RELATION, name).isEmpty();
     }
 
     /** Returns the users, owners and privileges. */
@@ -203,7 +232,7 @@ public final class Catalog {
     public Catalog withAccess(AccessControl changed) {
         return new Catalog(
                 schemas,
-                objectsById,
+                graph,
                 Math.max(lastObjectId, changed.highestUserId()),
                 properties,
                 publications,
@@ -217,18 +246,23 @@ public final class Catalog {
 
     /** Looks up an index. An index that belongs to a foreign key is returned only if no other index has the name. */
     public @Nullable IndexDef index(ObjectName name) {
-        return indexesByName.get(name);
+        return Stream.of(Namespace.RELATION, Namespace.CONSTRAINT)
+                .flatMap(namespace -> find(namespace, name).stream())
+                .flatMap(address -> Stream.ofNullable(table(address.id())))
+                .flatMap(table -> table.indexes().stream())
+                .filter(index -> !index.isReplacement() && index.name().equals(name.name()))
+                .min(Comparator.comparing(IndexDef::isOwnedByForeignKey))
+                .orElse(null);
     }
 
     /** Returns one of the tables that have a constraint with the name, or null. */
     public @Nullable TableDef tableOfConstraint(ObjectName name) {
-        return tablesByConstraint.get(name);
+        return find(Namespace.CONSTRAINT, name).stream().flatMap(address -> Stream.ofNullable(table(address.id()))).findFirst().orElse(null);
     }
 
     /** Returns the foreign keys that reference a table, including self-references. */
     public List<ForeignKeyReference> referencesTo(long tableId) {
-        List<ForeignKeyReference> found = references.isEmpty() ? null : references.get(tableId);
-        return found == null ? List.of() : Collections.unmodifiableList(found);
+        return graph.referencesTo(tableId);
     }
 
     /** Returns the highest object ID assigned so far. IDs are never reused. */
@@ -258,7 +292,7 @@ public final class Catalog {
         } else {
             changed.put(name, value);
         }
-        return new Catalog(schemas, objectsById, lastObjectId, changed, publications, comments, access);
+        return new Catalog(schemas, graph, lastObjectId, changed, publications, comments, access);
     }
 
     /** Returns the catalog for a copy of the database, which must not write to the archive of the original. */
@@ -277,62 +311,61 @@ public final class Catalog {
         SortedMap<String, PublicationDef> changed = new TreeMap<>(publications);
         changed.put(publication.name(), publication);
         return new Catalog(
-                schemas, objectsById, Math.max(lastObjectId, publication.id()), properties, changed, comments, access);
+                schemas, graph, Math.max(lastObjectId, publication.id()), properties, changed, comments, access);
     }
 
     public Catalog withoutPublication(String name) {
         SortedMap<String, PublicationDef> changed = new TreeMap<>(publications);
         changed.remove(name);
-        return new Catalog(schemas, objectsById, lastObjectId, properties, changed, comments, access);
+        return new Catalog(schemas, graph, lastObjectId, properties, changed, comments, access);
     }
 
     public Catalog withSchema(String schema) {
         SortedSet<String> changed = new TreeSet<>(schemas);
         changed.add(schema);
-        return new Catalog(changed, objectsById, lastObjectId, properties, publications, comments, access);
+        return new Catalog(changed, graph, lastObjectId, properties, publications, comments, access);
     }
 
     public Catalog withoutSchema(String schema) {
         SortedSet<String> changed = new TreeSet<>(schemas);
         changed.remove(schema);
-        return new Catalog(changed, objectsById, lastObjectId, properties, publications, comments, access);
+        return new Catalog(changed, graph, lastObjectId, properties, publications, comments, access).pruned(0);
     }
 
     /** Returns a copy with the table added, replacing any with the same ID. */
     public Catalog withTable(TableDef table) {
-        long highest = table.id();
-        for (IndexDef index : table.indexes()) {
-            highest = Math.max(highest, index.id());
-        }
-        for (ForeignKeyDef key : table.foreignKeys()) {
-            highest = Math.max(highest, key.id());
-        }
-        return withObject(table, highest);
+        return withObject(table);
     }
 
-    /** Returns a copy with a view, sequence or type added, replacing any with the same ID. */
+    /**
+     * Returns a copy with an object added, replacing any with the same ID. Definitions embed the user-defined types
+     * that they use, so this also updates the users of a type, and the types that changed since the object was defined.
+     */
     public Catalog withObject(SchemaObject object) {
-        return withObject(object, object instanceof SequenceDef sequence ? sequence.counterId() : object.id());
+        Catalog changed = with(object.id(), object.withTypes(this::currentVersionOf));
+        for (SchemaObject user : object instanceof TypeDef ? usersOf(ObjectAddress.of(object)) : List.<SchemaObject>of()) {
+            changed = changed.withObject(changed.containerOf(ObjectAddress.of(user)));
+        }
+        return changed;
     }
 
-    private Catalog withObject(SchemaObject object, long highestId) {
-        Map<Long, SchemaObject> changed = new LinkedHashMap<>(objectsById);
-        changed.put(object.id(), object);
-        if (object instanceof TypeDef type) {
-            changed.replaceAll((id, other) -> type.applyTo(other));
-        } else {
-            // A type may have changed since the transaction defined the object.
-            objects(TypeDef.class)
-                    .forEach(type -> changed.computeIfPresent(object.id(), (id, old) -> type.applyTo(old)));
-        }
-        return new Catalog(
-                schemas, changed, Math.max(lastObjectId, highestId), properties, publications, comments, access);
+    private SqlType currentVersionOf(SqlType type) {
+        List<ObjectAddress> used = TypeDef.addressesOf(type);
+        return !used.isEmpty() && object(used.get(0).id()) instanceof TypeDef current ? current.refresh(type) : type;
     }
 
     public Catalog withoutObject(long id) {
-        Map<Long, SchemaObject> changed = new LinkedHashMap<>(objectsById);
-        changed.remove(id);
-        return new Catalog(schemas, changed, lastObjectId, properties, publications, comments, access);
+        return with(id, null);
+    }
+
+    private Catalog with(long id, @Nullable SchemaObject object) {
+        long highestId = object == null ? lastObjectId : Math.max(lastObjectId, object.highestId());
+        return new Catalog(schemas, graph.with(id, object), highestId, properties, publications, comments, access).pruned(id);
+    }
+
+    /** Removes the comments and privileges of the addresses with an ID that no longer exist. */
+    private Catalog pruned(long id) {
+        return new Catalog(schemas, graph, lastObjectId, properties, publications, comments.retaining(id, this::contains), access.retaining(id, this::contains));
     }
 
     /** Returns a copy with the index added to its table, replacing any with the same ID. */
@@ -371,7 +404,7 @@ public final class Catalog {
     }
 
     private TableDef requireTable(long tableId) {
-        TableDef table = tablesById.get(tableId);
+        TableDef table = table(tableId);
         if (table == null) {
             throw new IllegalArgumentException("unknown table ID " + tableId);
         }

@@ -1,6 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -38,12 +37,11 @@ public final class CatalogCodec {
 
         @Override
         public Catalog get() {
-            Map<Long, SchemaObject> byId = new LinkedHashMap<>();
-            objects.forEach(object -> byId.put(object.id(), object));
+            
             SortedMap<String, PublicationDef> byName = new TreeMap<>();
             publications.forEach(publication -> byName.put(publication.name(), publication));
             return new Catalog(
-                    new TreeSet<>(schemas), byId, lastObjectId, new TreeMap<>(properties), byName, comments, access);
+                    new TreeSet<>(schemas), ObjectGraph.of(objects), lastObjectId, new TreeMap<>(properties), byName, AddressMap.of(comments), access);
         }
     }
 

@@ -15,33 +15,45 @@ import org.tarndb.storage.format.Stored;
  *     9075-2:2023)
  * @param included the ordinals of non-key columns that are stored for index-only scans
  * @param predicate the condition of a partial index as SQL text, or null to index all rows
+ * @param uses the objects and columns that the key expressions and the predicate refer to, as in {@link StoredSql}
  */
 public record IndexShape(
         @Stored(1) List<IndexColumn> columns,
         @Stored(2) boolean unique,
         @Stored(3) boolean nullsDistinct,
         @Stored(4) List<Integer> included,
-        @Stored(value = 5, nullable = true) @Nullable String predicate) {
+        @Stored(value = 5, nullable = true) @Nullable String predicate,
+        @Stored(6) List<ObjectAddress> uses) {
     public IndexShape {
         columns = List.copyOf(columns);
         included = List.copyOf(included);
+        uses = uses.stream().distinct().toList();
     }
 
     /** Creates a shape with NULLS DISTINCT, no included columns and no predicate. */
     public IndexShape(List<IndexColumn> columns, boolean unique) {
-        this(columns, unique, true, List.of(), null);
+        this(columns, unique, true, List.of(), null, List.of());
     }
 
     public IndexShape withNullsDistinct(boolean distinct) {
-        return new IndexShape(columns, unique, distinct, included, predicate);
+        return new IndexShape(columns, unique, distinct, included, predicate, uses);
     }
 
     public IndexShape withIncluded(List<Integer> ordinals) {
-        return new IndexShape(columns, unique, nullsDistinct, ordinals, predicate);
+        return new IndexShape(columns, unique, nullsDistinct, ordinals, predicate, uses);
     }
 
     public IndexShape withPredicate(@Nullable String sql) {
-        return new IndexShape(columns, unique, nullsDistinct, included, sql);
+        return new IndexShape(columns, unique, nullsDistinct, included, sql, uses);
+    }
+
+    public IndexShape withUses(List<ObjectAddress> addresses) {
+        return new IndexShape(columns, unique, nullsDistinct, included, predicate, addresses);
+    }
+
+    /** Returns the ordinals of the key parts that are columns, followed by those of the included columns. */
+    public List<Integer> ordinals() {
+        return Stream.concat(columns.stream().filter(column -> !column.isExpression()).map(IndexColumn::ordinal), included.stream()).toList();
     }
 
     /** Returns whether the index has a key expression or a predicate. */
@@ -69,7 +81,7 @@ public record IndexShape(
                 unique,
                 nullsDistinct,
                 included,
-                predicate == null ? null : mapper.apply(predicate));
+                predicate == null ? null : mapper.apply(predicate), uses);
     }
 
     /** Returns a copy with the column ordinals remapped, as needed after a column is dropped. */
@@ -81,7 +93,6 @@ public record IndexShape(
                         .toList(),
                 unique,
                 nullsDistinct,
-                included.stream().map(mapper).toList(),
-                predicate);
+                included.stream().map(mapper).toList(), predicate, uses);
     }
 }

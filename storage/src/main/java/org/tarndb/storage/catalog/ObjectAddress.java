@@ -1,65 +1,54 @@
 package org.tarndb.storage.catalog;
 
+import java.util.Objects;
 import org.tarndb.storage.format.Stored;
 
 /**
- * A reference to anything in the catalog that can have a comment or dependents.
+ * A reference to anything in the catalog that can have a comment, privileges or dependents. A rename does not change
+ * it, except for a schema.
  *
- * @param id the object's ID, the ID of the table or view that contains it, or 0 for a schema
- * @param name the name of a schema, column, constraint or index; otherwise empty
+ * @param id the ID of a schema object or of the object that contains a part; otherwise 0
+ * @param part the number of a column, the ID of an index or constraint, or the ID of a published table; otherwise 0
+ * @param name the name of a schema, publication or database; otherwise empty
  */
-public record ObjectAddress(
-        @Stored(1) ObjectKind kind,
-        @Stored(2) long id,
-        @Stored(3) String name) {
-    public static final ObjectAddress DATABASE = new ObjectAddress(ObjectKind.DATABASE, 0, Catalog.SQL_NAME);
+public record ObjectAddress(@Stored(1) ObjectKind kind, @Stored(2) long id, @Stored(4) long part, @Stored(3) String name) {
+    public static final ObjectAddress DATABASE = new ObjectAddress(ObjectKind.DATABASE, 0, 0, Catalog.SQL_NAME);
 
     public static ObjectAddress of(SchemaObject object) {
-        return new ObjectAddress(object.kind(), object.id(), "");
+        return of(object.kind(), object.id(), 0);
+    }
+
+    public static ObjectAddress of(ObjectKind kind, long id, long part) {
+        return new ObjectAddress(kind, id, part, "");
     }
 
     public static ObjectAddress table(long id) {
-        return new ObjectAddress(ObjectKind.TABLE, id, "");
+        return of(ObjectKind.TABLE, id, 0);
     }
 
     public static ObjectAddress schema(String name) {
-        return new ObjectAddress(ObjectKind.SCHEMA, 0, name);
+        return new ObjectAddress(ObjectKind.SCHEMA, 0, 0, name);
+    }
+
+    public static ObjectAddress column(SchemaObject relation, int ordinal) {
+        return of(ObjectKind.COLUMN, relation.id(), relation.columnNumber(ordinal));
     }
 
     public static ObjectAddress column(SchemaObject relation, String name) {
-        return new ObjectAddress(ObjectKind.COLUMN, relation.id(), name);
-    }
-
-    public static ObjectAddress constraint(TableDef table, String name) {
-        return new ObjectAddress(ObjectKind.CONSTRAINT, table.id(), name);
+        return column(relation, relation.ordinalOf(name));
     }
 
     public static ObjectAddress index(IndexDef index) {
-        return new ObjectAddress(ObjectKind.INDEX, index.tableId(), index.name());
+        return of(ObjectKind.INDEX, index.tableId(), index.id());
     }
 
-    public ObjectAddress withName(String newName) {
-        return new ObjectAddress(kind, id, newName);
+    /** Returns the address of the default of a column, the constraint of an index, or the reverse. */
+    public ObjectAddress as(ObjectKind other) {
+        return of(other, id, part);
     }
 
     /** Returns the kind and the unqualified name for messages, such as {@code table orders}. */
     public String describe(Catalog catalog) {
-        SchemaObject object = name.isEmpty() ? catalog.object(id) : null;
-        return kind.label() + " " + (object == null ? name : object.name().name());
-    }
-
-    public boolean existsIn(Catalog catalog) {
-        SchemaObject object = catalog.object(id);
-        return switch (kind) {
-            case DATABASE -> true;
-            case SCHEMA -> catalog.schemas().contains(name);
-            case TABLE, VIEW, SEQUENCE, TYPE -> object != null;
-            case COLUMN -> object != null && object.ordinalOf(name) >= 0;
-            case CONSTRAINT -> object instanceof TableDef table && table.hasConstraint(name);
-            case INDEX ->
-                object instanceof TableDef table
-                        && table.indexes().stream()
-                                .anyMatch(index -> index.name().equals(name));
-        };
+        return kind.label() + " " + Objects.requireNonNullElse(catalog.nameOf(this), name);
     }
 }

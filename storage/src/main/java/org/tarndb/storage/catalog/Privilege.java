@@ -47,7 +47,7 @@ public enum Privilege {
             case SEQUENCE -> List.of(SELECT, UPDATE, USAGE);
             case SCHEMA -> List.of(USAGE, CREATE);
             case DATABASE -> List.of(CREATE, TEMPORARY, CONNECT);
-            default -> List.of();
+            case TYPE, INDEX, COLUMN, CONSTRAINT, DEFAULT, PUBLISHED_TABLE -> List.of();
         };
     }
 }

@@ -1,8 +1,11 @@
 package org.tarndb.storage.catalog;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.tarndb.storage.type.SqlType;
 
-/** A table, view, sequence or type. These objects share one namespace per schema. Implementations are immutable. */
+/** An object that has an ID and belongs to a schema, such as a table or a type. Implementations are immutable. */
 public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, TypeDef {
     /** Returns the object ID, which survives renames and is never reused. */
     long id();
@@ -10,6 +13,23 @@ public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, Typ
     ObjectName name();
 
     ObjectKind kind();
+
+    default Namespace namespace() {
+        return Namespace.RELATION;
+    }
+
+    /** Declares the parts and dependencies other than the schema and the columns. {@code others} is for lookups. */
+    void outline(Outline outline, ObjectGraph others);
+
+    /** Returns the highest object ID that the definition has consumed. */
+    default long highestId() {
+        return id();
+    }
+
+    /** Returns the object with the types in it replaced, or the same instance if the function changes none. */
+    default SchemaObject withTypes(UnaryOperator<SqlType> replacement) {
+        return this;
+    }
 
     /** Returns the columns of a table or view, or an empty list for other objects. */
     default List<ColumnDef> columns() {
@@ -32,8 +52,17 @@ public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, Typ
         return kind().label() + " \"" + name() + "\"";
     }
 
-    /** Returns a column's 1-based number in the system views. Dropping other columns does not change it. */
+    /** Returns a column's 1-based number in addresses and system views. Dropping other columns does not change it. */
     default int columnNumber(int ordinal) {
         return ordinal + 1;
+    }
+
+    /** Returns the zero-based position of the column with a {@linkplain #columnNumber number}, or -1. */
+    default int ordinalOfNumber(long number) {
+        return IntStream.range(0, columns().size()).filter(i -> columnNumber(i) == number).findFirst().orElse(-1);
+    }
+
+    default List<ObjectAddress> columnAddresses(List<Integer> ordinals) {
+        return ordinals.stream().map(ordinal -> ObjectAddress.column(this, ordinal)).toList();
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
@@ -24,14 +25,23 @@ public record SequenceDef(
         return ObjectKind.SEQUENCE;
     }
 
+    @Override
+    public void outline(Outline outline, ObjectGraph others) {
+        SchemaObject table = owner == null ? null : others.object(owner.id());
+        if (owner != null && table != null) {
+            boolean identity = table.columns().get(table.ordinalOfNumber(owner.part())).isIdentity();
+            outline.depend(ObjectAddress.of(this), identity ? Dependency.Type.INTERNAL : Dependency.Type.AUTOMATIC, List.of(owner));
+        }
+    }
+
+    @Override
+    public long highestId() {
+        return counterId;
+    }
+
     /** Returns whether the sequence belongs to an identity column. */
     public boolean isIdentityIn(Catalog catalog) {
-        if (owner == null) {
-            return false;
-        }
-        TableDef table = catalog.table(owner.id());
-        return table != null
-                && table.columns().get(table.ordinalOf(owner.name())).isIdentity();
+        return catalog.ownerOf(ObjectAddress.of(this)) != null;
     }
 
     public SequenceDef withName(ObjectName newName) {

@@ -143,7 +143,7 @@ public final class TableAlterations {
                 .primaryKey(table.primaryKey(), table.primaryKeyName().equals(before) ? name : table.primaryKeyName())
                 .checks(table.checks().stream()
                         .map(check -> check.name().equals(before)
-                                ? new CheckDef(name, check.sql(), check.validated())
+                                ? check.withName(name)
                                 : check)
                         .toList())
                 .foreignKeys(table.foreignKeys().stream()

@@ -2,12 +2,15 @@ package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
@@ -15,6 +18,7 @@ import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowSchemas;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A table definition: columns, keys, indexes and constraints. Immutable, so callers can detect changes by comparing
@@ -249,6 +253,52 @@ public final class TableDef implements SchemaObject {
         return hasPrimaryKey() ? IndexEntries.describe(this, keyCodec, rowKey) : "number " + keyCodec.decode(rowKey)[0];
     }
 
+    /** Returns the primary key in the form of an index, whose ID is {@link ForeignKeyDef#PRIMARY_KEY}. */
+    public IndexDef primaryKeyIndex() {
+        List<IndexColumn> key = primaryKey.stream().map(ordinal -> new IndexColumn(ordinal, false, false)).toList();
+        return new IndexDef(ForeignKeyDef.PRIMARY_KEY, primaryKeyName, id, key, true, true, IndexState.ACTIVE);
+    }
+
+    /** Returns the ordinals of the columns of this table that a foreign key references. */
+    public List<Integer> referencedColumns(ForeignKeyDef key) {
+        IndexDef index = index(key.referencedIndexId());
+        return index == null ? primaryKey : index.columns().stream().map(IndexColumn::ordinal).toList();
+    }
+
+    @Override
+    public void outline(Outline outline, ObjectGraph others) {
+        if (hasPrimaryKey()) {
+            outline.addIndex(primaryKeyIndex());
+        }
+        indexes.stream().filter(index -> !index.isReplacement()).forEach(outline::addIndex);
+        checks.forEach(outline::addCheck);
+        for (ForeignKeyDef key : foreignKeys) {
+            ObjectAddress address = outline.add(ObjectKind.CONSTRAINT, key.id(), key.name(), Namespace.CONSTRAINT);
+            outline.depend(address, Dependency.Type.AUTOMATIC, columnAddresses(key.columns()));
+            if ((key.referencedTableId() == id ? this : others.object(key.referencedTableId())) instanceof TableDef parent) {
+                outline.depend(address, Dependency.Type.NORMAL, parent.columnAddresses(parent.referencedColumns(key)));
+                outline.depend(address, Dependency.Type.NORMAL, List.of(ObjectAddress.of(ObjectKind.INDEX, parent.id, key.referencedIndexId())));
+            }
+            IndexDef supporting = index(key.supportingIndexId());
+            if (supporting != null && supporting.isOwnedByForeignKey()) {
+                outline.depend(ObjectAddress.index(supporting), Dependency.Type.INTERNAL, List.of(address));
+            }
+        }
+    }
+
+    @Override
+    public long highestId() {
+        return Stream.of(indexes.stream().map(IndexDef::id), checks.stream().map(CheckDef::id), foreignKeys.stream().map(ForeignKeyDef::id))
+                .flatMap(ids -> ids)
+                .reduce(id, Math::max);
+    }
+
+    @Override
+    public TableDef withTypes(UnaryOperator<SqlType> replacement) {
+        List<ColumnDef> changed = ColumnDef.withTypes(columns, replacement);
+        return changed == null ? this : toBuilder().columns(changed).schemas(schemas.withEqualTypes(replacement)).build();
+    }
+
     /** Returns whether a primary key, unique, check or foreign key constraint has the name. */
     public boolean hasConstraint(String constraint) {
         return (hasPrimaryKey() && primaryKeyName.equals(constraint))
@@ -300,11 +350,11 @@ public final class TableDef implements SchemaObject {
                 .build();
     }
 
-    /** Returns a copy with the check added, replacing any with the same name. */
+    /** Returns a copy with the check added, replacing any with the same ID. */
     TableDef withCheck(CheckDef check) {
-        return toBuilder()
-                .checks(with(without(checks, old -> old.name().equals(check.name())), check))
-                .build();
+        List<CheckDef> changed = with(without(checks, old -> old.id() == check.id()), check);
+        changed.sort(Comparator.comparingLong(CheckDef::id));
+        return toBuilder().checks(changed).build();
     }
 
     TableDef withoutCheck(String constraintName) {

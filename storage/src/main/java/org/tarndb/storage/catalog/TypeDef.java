@@ -33,6 +33,14 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
                 .toList();
     }
 
+    /** Returns the address of the user-defined type that a type is or has as its element, if any. */
+    public static List<ObjectAddress> addressesOf(SqlType type) {
+        return usedBy(List.of(type)).stream().map(ObjectAddress::of).toList();
+    }
+
+    @Override
+    public void outline(Outline outline, ObjectGraph others) {}
+
     public SqlType type() {
         return SqlType.enumOf(definition);
     }
@@ -46,29 +54,9 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
         return columnType.baseType().equals(type());
     }
 
-    /** Returns the object with its columns updated to this definition, or the same instance if none is outdated. */
-    SchemaObject applyTo(SchemaObject object) {
-        if (object.columns().stream().noneMatch(column -> isOutdated(column.type()))) {
-            return object;
-        }
-        List<ColumnDef> columns = object.columns().stream()
-                .map(column -> column.withType(refresh(column.type())))
-                .toList();
-        return object instanceof TableDef table
-                ? table.toBuilder()
-                        .columns(columns)
-                        .schemas(table.schemas().withEqualTypes(this::refresh))
-                        .build()
-                : ((ViewDef) object).withColumns(columns);
-    }
-
-    private boolean isOutdated(SqlType columnType) {
-        return isUsedBy(columnType) && !columnType.baseType().enumDef().equals(definition);
-    }
-
-    /** Returns the column type with this version of the definition, if it uses the type. */
+    /** Returns the column type with this version of the definition, or the same instance if it needs no change. */
     public SqlType refresh(SqlType columnType) {
-        if (!isUsedBy(columnType)) {
+        if (!isUsedBy(columnType) || columnType.baseType().enumDef().equals(definition)) {
             return columnType;
         }
         return columnType.kind() == TypeKind.ARRAY ? SqlType.array(type()) : type();

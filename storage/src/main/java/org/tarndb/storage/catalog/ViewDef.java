@@ -1,28 +1,20 @@
 package org.tarndb.storage.catalog;
 
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A view.
  *
- * @param sql the query, with schema-qualified object names; rewritten when an object that it uses is altered
- * @param dependencies the objects and columns that the query uses directly
+ * @param query the query, which is rewritten when an object that it uses is altered
  */
 @Stored(2)
-public record ViewDef(
-        @Stored(1) long id,
-        @Stored(2) ObjectName name,
-        @Stored(3) List<ColumnDef> columns,
-        @Stored(4) String sql,
-        @Stored(5) Set<ObjectAddress> dependencies)
+public record ViewDef(@Stored(1) long id, @Stored(2) ObjectName name, @Stored(3) List<ColumnDef> columns, @Stored(4) StoredSql query)
         implements SchemaObject {
     public ViewDef {
         columns = List.copyOf(columns);
-        dependencies = Collections.unmodifiableSet(new LinkedHashSet<>(dependencies));
     }
 
     @Override
@@ -30,15 +22,31 @@ public record ViewDef(
         return ObjectKind.VIEW;
     }
 
+    @Override
+    public void outline(Outline outline, ObjectGraph others) {
+        outline.depend(ObjectAddress.of(this), Dependency.Type.NORMAL, query.uses());
+    }
+
+    @Override
+    public ViewDef withTypes(UnaryOperator<SqlType> replacement) {
+        List<ColumnDef> changed = ColumnDef.withTypes(columns, replacement);
+        return changed == null ? this : withColumns(changed);
+    }
+
+    public String sql() {
+        return query.text();
+    }
+
     public ViewDef withName(ObjectName newName) {
-        return new ViewDef(id, newName, columns, sql, dependencies);
+        return new ViewDef(id, newName, columns, query);
     }
 
     public ViewDef withColumns(List<ColumnDef> newColumns) {
-        return new ViewDef(id, name, newColumns, sql, dependencies);
+        return new ViewDef(id, name, newColumns, query);
     }
 
-    public ViewDef withQuery(String newSql, Set<ObjectAddress> newDependencies) {
-        return new ViewDef(id, name, columns, newSql, newDependencies);
+    /** Returns a copy with other text for the same query. */
+    public ViewDef withSql(String sql) {
+        return new ViewDef(id, name, columns, new StoredSql(sql, query.uses()));
     }
 }

@@ -6,7 +6,8 @@ public enum OidAlias {
     REGTYPE(2206, 2211),
     REGNAMESPACE(4089, 4090),
     REGROLE(4096, 4097),
-    REGPROC(24, 1008);
+    REGPROC(24, 1008),
+    REGPROCEDURE(2202, 2207);
 
     final int oid;
     final int arrayOid;

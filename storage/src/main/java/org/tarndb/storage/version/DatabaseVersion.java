@@ -11,6 +11,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.tree.IdMap;
 
 /** The catalog and all table data at one commit sequence number (CSN). Immutable, so reads need no locks. */
 public final class DatabaseVersion {

@@ -52,7 +52,7 @@ class CatalogCodecTest {
                     .primaryKey(key, "T_PKEY")
                     .indexes(indexes)
                     .options(random.nextBoolean() ? new TreeMap<>() : new TreeMap<>(Map.of("O" + t, "TRUE")))
-                    .checks(random.nextBoolean() ? List.of() : List.of(new CheckDef("C" + t, "1 < 2")))
+                    .checks(random.nextBoolean() ? List.of() : List.of(new CheckDef("C" + t, new StoredSql("1 < 2"))))
                     .foreignKeys(random.nextBoolean() ? List.of() : List.of(foreignKey(random, ++id, columns.size())))
                     .build());
         }

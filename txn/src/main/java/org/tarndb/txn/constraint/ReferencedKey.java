@@ -118,12 +118,6 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
         return key.size() == columns.size() && new HashSet<>(key).equals(new HashSet<>(columns));
     }
 
-    /** Returns the ordinals of the columns that a foreign key references in a table. */
-    public static List<Integer> columnsOf(TableDef referenced, ForeignKeyDef key) {
-        IndexDef index = referenced.index(key.referencedIndexId());
-        return index == null ? referenced.primaryKey() : ordinalsOf(index);
-    }
-
     /** Throws DATATYPE_MISMATCH unless a column can reference another. */
     public static void requireCompatible(TableDef from, int column, TableDef to, int referenced, String keyName) {
         SqlType type = from.columns().get(column).type();

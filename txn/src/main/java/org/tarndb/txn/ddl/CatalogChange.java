@@ -9,6 +9,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -29,6 +30,11 @@ public sealed interface CatalogChange {
      * @throws TarnException SCHEMA_CHANGED if a concurrent change conflicts with this one
      */
     Catalog applyTo(Catalog catalog);
+
+    /** Returns the change that removes an object. The caller is responsible for its dependents. */
+    static CatalogChange drop(SchemaObject object) {
+        return object.kind() == ObjectKind.TABLE ? new DropTable(object.id()) : new DropObject(object.id());
+    }
 
     /** Returns the ID of the affected table, or {@link #NO_TABLE}. */
     default long tableId() {
@@ -321,7 +327,7 @@ public sealed interface CatalogChange {
             @Stored(1) ObjectAddress address, @Stored(2) Acl acl) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withAccess(catalog.access().withAcl(address, acl));
+            return catalog.contains(address) ? catalog.withAccess(catalog.access().withAcl(address, acl)) : catalog;
         }
     }
 

@@ -4,7 +4,6 @@ import java.util.List;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
-import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -53,17 +52,10 @@ final class ForeignKeyConflicts {
         }
         for (ForeignKeyReference reference : catalog.referencesTo(before.id())) {
             if ((reference.key().referencesPrimaryKey() && !isSameKey)
-                    || !haveSameTypes(before, after, referencedColumns(before, reference.key()))) {
+                    || !haveSameTypes(before, after, before.referencedColumns( reference.key()))) {
                 throw conflict(reference, "rewriting the referenced table");
             }
         }
-    }
-
-    private static List<Integer> referencedColumns(TableDef referenced, ForeignKeyDef key) {
-        IndexDef index = referenced.index(key.referencedIndexId());
-        return index == null
-                ? referenced.primaryKey()
-                : index.columns().stream().map(IndexColumn::ordinal).toList();
     }
 
     private static boolean haveSameTypes(TableDef before, TableDef after, List<Integer> ordinals) {

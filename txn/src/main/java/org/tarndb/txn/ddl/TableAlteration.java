@@ -23,16 +23,11 @@ public sealed interface TableAlteration {
     record AddColumn(ColumnDef column, @Nullable Object missingValue) implements TableAlteration {}
 
     /**
-     * Drops a column. Rewrites the table only if the column is part of the primary key.
+     * Drops a column and its dependents. Rewrites the table only if the column is part of the primary key.
      *
-     * @param checks the names of the CHECK constraints that use the column, which are also dropped
-     * @param cascade whether to drop the foreign keys that reference the column
+     * @param cascade whether to drop the objects that have a normal dependency on the column
      */
-    record DropColumn(int ordinal, List<String> checks, boolean cascade) implements TableAlteration {
-        public DropColumn {
-            checks = List.copyOf(checks);
-        }
-    }
+    record DropColumn(int ordinal, boolean cascade) implements TableAlteration {}
 
     /**
      * Changes a column's name, default or nullability. Setting NOT NULL scans the table.

@@ -1,7 +1,5 @@
 package org.tarndb.txn.schema;
 
-import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.PublicationDef;
@@ -19,7 +17,7 @@ import org.tarndb.txn.statement.TransactionState;
  * DDL for publications. Each operation locks the publication's name. Creating a publication also locks the names of its
  * tables, so that they cannot be dropped concurrently.
  */
-final class PublicationEditor {
+public final class PublicationEditor {
     private final TransactionState transaction;
     private final RunningStatement statement;
 
@@ -28,7 +26,8 @@ final class PublicationEditor {
         this.statement = statement;
     }
 
-    void create(PublicationSpec spec) {
+    /** Creates a publication, which starts once the commit is confirmed. Throws DUPLICATE_OBJECT. */
+    public void create(PublicationSpec spec) {
         String name = spec.name();
         statement.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
         if (statement
@@ -54,7 +53,8 @@ final class PublicationEditor {
                 false)));
     }
 
-    void alter(String name, UnaryOperator<PublicationDef> change) {
+    /** Updates a publication, which must keep its name and ID. Throws UNDEFINED_OBJECT. */
+    public void alter(String name, UnaryOperator<PublicationDef> change) {
         statement.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
         PublicationDef publication = require(name);
         PublicationDef changed = change.apply(publication);
@@ -63,7 +63,8 @@ final class PublicationEditor {
         }
     }
 
-    void drop(String name) {
+    /** Drops a publication but keeps its table snapshots. Throws UNDEFINED_OBJECT. */
+    public void drop(String name) {
         statement.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
         require(name);
         statement.changeCatalog(new CatalogChange.DropPublication(name));
@@ -79,49 +80,9 @@ final class PublicationEditor {
         return publication;
     }
 
-    /**
-     * Removes tables that are being dropped from their publications, and drops publications that become empty. The
-     * table names must be locked.
-     *
-     * @throws TarnException DEPENDENT_OBJECTS if a table is published and {@code cascade} is false
-     */
-    void dropTables(List<TableDef> tables, Set<Long> ids, boolean cascade) {
-        for (PublicationDef publication :
-                List.copyOf(statement.catalog().publications().values())) {
-            if (publication.tableIds().stream().noneMatch(ids::contains)) {
-                continue;
-            }
-            if (!cascade) {
-                throw new TarnException(
-                                ErrorCode.DEPENDENT_OBJECTS,
-                                "cannot drop table \""
-                                        + firstOf(publication, tables).name() + "\" because other objects depend on it")
-                        .withDetail("Publication \"" + publication.name() + "\" depends on it.")
-                        .withHint("Use DROP ... CASCADE to drop the dependent objects too.");
-            }
-            statement.lock(CatalogLocks.ofPublication(publication.name()), LockMode.EXCLUSIVE);
-            dropTables(require(publication.name()), tables, ids);
-        }
-    }
-
-    private void dropTables(PublicationDef publication, List<TableDef> tables, Set<Long> ids) {
-        if (ids.containsAll(publication.tableIds())) {
-            statement.changeCatalog(new CatalogChange.DropPublication(publication.name()));
-            return;
-        }
-        PublicationDef remaining = publication;
-        for (TableDef table : tables) {
-            if (publication.tableIds().contains(table.id())) {
-                remaining = remaining.withoutTable(table);
-            }
-        }
-        statement.changeCatalog(new CatalogChange.SetPublication(remaining));
-    }
-
-    private static TableDef firstOf(PublicationDef publication, List<TableDef> tables) {
-        return tables.stream()
-                .filter(table -> publication.tableIds().contains(table.id()))
-                .findFirst()
-                .orElseThrow();
+    /** Removes a table from a locked publication, and drops the publication if it becomes empty. */
+    void removeTable(String name, TableDef table) {
+        PublicationDef publication = require(name);
+        statement.changeCatalog(publication.tableIds().size() == 1 ? new CatalogChange.DropPublication(name) : new CatalogChange.SetPublication(publication.withoutTable(table)));
     }
 }

@@ -15,6 +15,7 @@ import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
@@ -54,7 +55,7 @@ final class TableEditor {
         if (alteration instanceof TableAlteration.AddColumn add) {
             addColumn(table, add);
         } else if (alteration instanceof TableAlteration.DropColumn drop) {
-            dropColumn(table, drop);
+            schema.drop(List.of(ObjectAddress.column(table, drop.ordinal())), drop.cascade());
         } else if (alteration instanceof TableAlteration.ChangeColumn changed) {
             changeColumn(table, changed);
         } else if (alteration instanceof TableAlteration.ChangeType changed) {
@@ -76,8 +77,9 @@ final class TableEditor {
                 table.id(), new TableChange.AddColumn(table.layout().schemaId(), column, add.missingValue()));
     }
 
-    private void dropColumn(TableDef table, TableAlteration.DropColumn drop) {
-        int ordinal = drop.ordinal();
+    /** Removes a column whose dependents have been dropped. */
+    void removeColumn(TableDef table, long number) {
+        schema.lock(table);
         if (table.columns().size() == 1) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
@@ -85,24 +87,12 @@ final class TableEditor {
                                     + "\" because it is the only column of table \"" + table.name() + "\"")
                     .withHint("Drop the table instead.");
         }
-        for (ForeignKeyDef key : table.foreignKeys()) {
-            if (key.columns().contains(ordinal)) {
-                schema.dropForeignKey(table, key);
-            }
-        }
-        String column = "column \"" + table.columns().get(ordinal).name() + "\" of " + table.describe();
-        for (IndexEntries index : statement.currentTable(table).entries()) {
-            if (index.usesColumn(ordinal) && !index.index().isReplacement()) {
-                schema.dropIndex(table, index.index(), column, drop.cascade());
-            }
-        }
-        drop.checks().forEach(check -> statement.changeCatalog(new CatalogChange.DropCheck(table.id(), check)));
-        if (table.primaryKey().contains(ordinal)) {
-            schema.dropPrimaryKey(table, column, drop.cascade());
-        }
-        TableDef current = statement.currentTable(table);
-        schema.changeTable(
-                current.id(), new TableChange.DropColumn(current.layout().schemaId(), ordinal));
+        schema.changeTable(table.id(), new TableChange.DropColumn(table.layout().schemaId(), table.ordinalOfNumber(number)));
+    }
+
+    void removeDefault(TableDef table, long number) {
+        int ordinal = table.ordinalOfNumber(number);
+        alter(table, new TableAlteration.ChangeColumn(ordinal, table.columns().get(ordinal).withDefault(null)));
     }
 
     private void changeColumn(TableDef table, TableAlteration.ChangeColumn changed) {
@@ -179,7 +169,7 @@ final class TableEditor {
             }
         }
         for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
-            if (ReferencedKey.columnsOf(table, reference.key()).contains(ordinal)) {
+            if (table.referencedColumns( reference.key()).contains(ordinal)) {
                 keys.put(reference.key().id(), reference);
             }
         }
@@ -188,7 +178,7 @@ final class TableEditor {
 
     /** Removes a foreign key, but not its index, for the duration of a rewrite. */
     private void suspend(ForeignKeyReference reference) {
-        schema.lockBothTables(reference);
+        schema.constraints().lockBothTables(reference);
         statement.changeCatalog(new CatalogChange.DropForeignKey(
                 reference.table().id(), reference.key().id()));
     }
@@ -197,12 +187,12 @@ final class TableEditor {
         ForeignKeyDef key = reference.key();
         TableDef table = statement.currentTable(reference.table());
         TableDef referenced = Objects.requireNonNull(statement.catalog().table(key.referencedTableId()));
-        List<Integer> targets = ReferencedKey.columnsOf(referenced, key);
+        List<Integer> targets = referenced.referencedColumns( key);
         for (int i = 0; i < targets.size(); i++) {
             ReferencedKey.requireCompatible(table, key.columns().get(i), referenced, targets.get(i), key.name());
         }
-        schema.addAndValidate(table, key);
-        ObjectAddress address = ObjectAddress.constraint(table, key.name());
+        schema.constraints().addAndValidate(table, key);
+        ObjectAddress address = ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), key.id());
         schema.setComment(address, original.comment(address));
     }
 
@@ -225,7 +215,7 @@ final class TableEditor {
         }
         if (!changed.columns().isEmpty()) {
             schema.reserveName(new ObjectName(table.name().schema(), changed.name()));
-            schema.reserveConstraintName(table, changed.name());
+            schema.constraints().reserveConstraintName(table, changed.name());
         }
         TableRewriter rows = allRows(table);
         List<ColumnDef> columns = new ArrayList<>(table.columns());

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
@@ -24,18 +23,10 @@ public final class TemporarySchemas {
     public static void drop(CommitPipeline pipeline, Predicate<String> schemas) {
         Catalog catalog = pipeline.tip().catalog();
         List<CatalogChange> changes = new ArrayList<>();
-        for (SchemaObject object : catalog.objects()) {
-            if (schemas.test(object.name().schema())) {
-                changes.add(
-                        object instanceof TableDef
-                                ? new CatalogChange.DropTable(object.id())
-                                : new CatalogChange.DropObject(object.id()));
-            }
+        for (String schema : catalog.schemas().stream().filter(schemas).toList()) {
+            catalog.usersOf(ObjectAddress.schema(schema)).forEach(object -> changes.add(CatalogChange.drop(object)));
+            changes.add(new CatalogChange.DropSchema(schema));
         }
-        catalog.schemas().stream()
-                .filter(schemas)
-                .map(CatalogChange.DropSchema::new)
-                .forEach(changes::add);
         if (!changes.isEmpty()) {
             pipeline.prepare(new Changes(changes, WriteSet.EMPTY, Map.of()), Durability.DEFAULT, null);
         }

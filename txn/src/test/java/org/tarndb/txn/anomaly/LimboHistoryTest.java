@@ -12,6 +12,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
+import org.tarndb.txn.Drops;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.Transaction;
@@ -155,7 +156,7 @@ class LimboHistoryTest {
             Transaction transaction = db.begin();
             try {
                 transaction.execute("DROP INDEX", Cancellation.never(), statement -> {
-                    statement.schema().dropIndex(new ObjectName("public", "i"));
+                    Drops.index(statement.schema(), new ObjectName("public", "i"));
                     return 0;
                 });
                 transaction.commit();

@@ -23,6 +23,7 @@ import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -94,7 +95,7 @@ class CommitRecordTest {
             case 6 -> new CatalogChange.SetProperty("p", "value");
             case 7 -> new CatalogChange.SetProperty("p", null);
             case 8 -> new CatalogChange.SetTableOptions(id, new TreeMap<>(Map.of("O", "TRUE")));
-            case 9 -> new CatalogChange.AddCheck(id, new CheckDef("c", "A > 0"));
+            case 9 -> new CatalogChange.AddCheck(id, new CheckDef("c", new StoredSql("A > 0")));
             case 10 -> new CatalogChange.DropCheck(id, "c");
             case 11 -> new CatalogChange.AddForeignKey(id, key);
             case 12 -> new CatalogChange.DropForeignKey(id, 1_000 + id);

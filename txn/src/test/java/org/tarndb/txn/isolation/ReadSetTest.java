@@ -128,7 +128,7 @@ class ReadSetTest {
 
     private IndexDef createIndex() {
         TableDef table = table();
-        run(scope -> scope.schema()
+        run(scope -> scope.schema().indexes()
                 .createIndex(
                         table,
                         new IndexSpec(
@@ -161,7 +161,7 @@ class ReadSetTest {
         ReadSet reads = rangeReadOf(index, 10, 20);
         ReadSet others = rangeReadOf(index, 1500, 1600);
         run(scope -> {
-            scope.schema().reindex(table(), "i");
+            scope.schema().indexes().reindex(table(), "i");
             return 0;
         });
         DatabaseVersion tip = insert(1000, 2000);

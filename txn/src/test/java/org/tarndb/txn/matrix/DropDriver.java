@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.testkit.Actor;
+import org.tarndb.txn.Drops;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.Transaction;
@@ -34,7 +35,7 @@ final class DropDriver {
 
     void dropTable() {
         if (canDrop()) {
-            begin(statement -> statement.schema().dropTable(db.table()), pipeline::dropTable);
+            begin(statement -> Drops.table(statement.schema(), db.table()), pipeline::dropTable);
             proceedInModel();
         }
     }
@@ -43,7 +44,7 @@ final class DropDriver {
     void dropIndex() {
         if (canDrop() && pipeline.limbo().isEmpty() && pipeline.tip().index == IndexState.ACTIVE) {
             begin(
-                    statement -> statement.schema().dropIndex(Simulation.INDEX),
+                    statement -> Drops.index(statement.schema(), Simulation.INDEX),
                     () -> pipeline.addIndex(Kind.DROPPED_INDEX, IndexState.ABSENT, Cursor.NOTHING));
             prepareInModel();
         }

@@ -29,11 +29,12 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.Coercions;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ColumnDef.Generation;
+import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableAlterations;
@@ -128,18 +129,13 @@ final class AlterTableExecutor {
     private static void renameColumn(DdlContext ddl, SchemaObject relation, AlterTableAction.RenameColumn rename) {
         int ordinal = NameResolver.requireColumn(relation, rename.column());
         requireNewColumn(relation, rename.newName());
-        Catalog before = ddl.catalog();
-        ddl.dependencies().renameColumn(relation, ordinal, rename.newName().text());
-        ddl.moveComment(
-                before,
-                ObjectAddress.column(relation, rename.column().text()),
-                rename.newName().text());
+        ddl.renames().renameColumn(relation, ordinal, rename.newName().text());
     }
 
     private static void requireNewColumn(SchemaObject relation, Identifier name) {
         if (relation.ordinalOf(name.text()) >= 0) {
             throw errorAt(
-                    name, ErrorCode.DUPLICATE_COLUMN, Dependencies.describe(relation, name.text()) + " already exists");
+                    name, ErrorCode.DUPLICATE_COLUMN, describe(relation, name.text()) + " already exists");
         }
     }
 
@@ -150,19 +146,17 @@ final class AlterTableExecutor {
             addConstraints(List.of(add.constraint()), add.notValid());
         } else if (action instanceof AlterTableAction.DropColumn drop) {
             if (!drop.ifExists() || table.ordinalOf(drop.column().text()) >= 0) {
-                NameResolver.requireColumn(table, drop.column());
-                ddl.dependencies().dropColumn(table, drop.column().text(), drop.behavior() == DropBehavior.CASCADE);
+                ddl.drop(List.of(ObjectAddress.column(table, NameResolver.requireColumn(table, drop.column()))), drop.behavior() == DropBehavior.CASCADE);
             }
         } else if (action instanceof AlterTableAction.DropConstraint drop) {
             if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
-                ddl.dependencies().dropConstraint(table, drop.name().text(), drop.behavior() == DropBehavior.CASCADE);
+                ddl.drop(List.of(ObjectCommands.requireConstraint(ddl, table, drop.name())), drop.behavior() == DropBehavior.CASCADE);
             }
         } else if (action instanceof AlterTableAction.RenameConstraint rename) {
-            ObjectCommands.renameConstraint(
-                    ddl, table, rename.constraint().text(), rename.newName().text());
+            ddl.schema().constraints().renameConstraint( table, rename.constraint().text(), rename.newName().text());
         } else if (action instanceof AlterTableAction.ValidateConstraint validate) {
-            ObjectCommands.requireConstraint(table, validate.name());
-            ddl.schema().setValidated(table, validate.name().text(), true);
+            ObjectCommands.requireConstraint(ddl, table, validate.name());
+            ddl.schema().constraints().setValidated(table, validate.name().text(), true);
         } else if (action instanceof AlterTableAction.SetOptions set) {
             ddl.schema().setTableOptions(table, TableCommands.parseOptions(set.options()));
         } else if (action instanceof AlterTableAction.AlterColumn alter) {
@@ -225,7 +219,7 @@ final class AlterTableExecutor {
                             table.name() + "." + column.name(),
                             context.session().zone())));
         }
-        ddl.dependencies().updateViews(table, ddl.current(table));
+        ddl.renames().updateViews(table);
         addConstraints(node.constraints(), false);
     }
 
@@ -305,7 +299,10 @@ final class AlterTableExecutor {
         }
         change(column.withGeneration(Generation.NONE).withDefault(null));
         if (drop.identity()) {
-            ddl.dependencies().drop(List.of(sequenceOf(column)), false);
+            SequenceDef sequence = sequenceOf(column);
+            ddl.schema().lock(sequence);
+            ddl.schema().replaceObject(sequence.withOwner(null));
+            ddl.drop(List.of(ObjectAddress.of(sequence)), false);
         }
     }
 
@@ -317,10 +314,7 @@ final class AlterTableExecutor {
         ColumnDef column = before.withType(columns.type(set.type()));
         Expression using = set.using();
         require(
-                ddl.dependencies()
-                                .viewsUsing(ObjectAddress.column(table, column.name()))
-                                .isEmpty()
-                        && StoredExpressions.generatedFrom(table, column.name()).isEmpty(),
+                ddl.catalog().dependentsOf(ObjectAddress.column(table, column.name())).stream().noneMatch(edge -> edge.type() == Dependency.Type.NORMAL && edge.dependent().kind() != ObjectKind.CONSTRAINT),
                 set,
                 ErrorCode.FEATURE_NOT_SUPPORTED,
                 "is used by a view or a generated column, so its type cannot change");
@@ -368,7 +362,7 @@ final class AlterTableExecutor {
     private void require(boolean condition, AlterTableAction.AlterColumn action, ErrorCode code, String problem) {
         if (!condition) {
             throw errorAt(
-                    action, code, Dependencies.describe(table, action.column().text()) + " " + problem);
+                    action, code, describe(table, action.column().text()) + " " + problem);
         }
     }
 
@@ -386,12 +380,12 @@ final class AlterTableExecutor {
             TableDef current = ddl.current(table);
             if (constraint instanceof TableConstraint.Check check) {
                 CheckDef definition = specs.check(check, ddl);
-                add(definition.name(), notValid, () -> ddl.schema().addCheck(current, definition));
+                add(definition.name(), notValid, () -> ddl.schema().constraints().addCheck(current, definition));
             } else if (constraint instanceof TableConstraint.ForeignKey key) {
                 ForeignKeySpec spec = specs.foreignKey(key, ddl.names());
-                add(spec.name(), notValid, () -> ddl.schema().addForeignKey(current, spec));
+                add(spec.name(), notValid, () -> ddl.schema().constraints().addForeignKey(current, spec));
             } else if (constraint instanceof TableConstraint.Unique unique) {
-                ddl.schema().addUnique(current, specs.unique(unique));
+                ddl.schema().constraints().addUnique(current, specs.unique(unique));
             }
         }
     }
@@ -411,7 +405,11 @@ final class AlterTableExecutor {
             throw e;
         }
         if (notValid) {
-            ddl.schema().setValidated(table, name, false);
+            ddl.schema().constraints().setValidated(table, name, false);
         }
+    }
+
+    private static String describe(SchemaObject relation, String column) {
+        return "column \"" + column + "\" of " + relation.describe();
     }
 }

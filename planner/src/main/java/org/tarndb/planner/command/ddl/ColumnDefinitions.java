@@ -29,6 +29,7 @@ import org.tarndb.storage.catalog.ColumnDef.Generation;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
@@ -93,7 +94,7 @@ final class ColumnDefinitions {
         }
         if (node.generatedAs() != null) {
             return column.withGeneration(node.stored() ? Generation.STORED : Generation.VIRTUAL)
-                    .withDefault(SqlPrinter.print(node.generatedAs()));
+                    .withDefault(new StoredSql(SqlPrinter.print(node.generatedAs())));
         }
         return node.defaultValue() == null ? column : withDefault(column, node.defaultValue());
     }
@@ -117,13 +118,13 @@ final class ColumnDefinitions {
     private ColumnDef withSequence(ColumnDef column, List<SequenceOption> options) {
         SequenceDef sequence = new SequenceCommands(ddl, options).createFor(table, column);
         sequences.put(column.name(), sequence);
-        return column.withDefault("nextval(" + SqlPrinter.print(ObjectReferences.literal(sequence.name())) + ")");
+        return column.withDefault(new StoredSql("nextval(" + SqlPrinter.print(ObjectReferences.literal(sequence.name())) + ")", List.of(ObjectAddress.of(sequence))));
     }
 
     /** Makes the columns the owners of the sequences that were created for them. */
     void assignSequences(TableDef owner) {
         sequences.forEach((column, sequence) ->
-                ddl.schema().replaceObject(sequence.withOwner(ObjectAddress.column(owner, column))));
+                ddl.schema().replaceObject(sequence.withOwner(ObjectAddress.column(ddl.current(owner), column))));
         long user = ddl.catalog().access().acl(ObjectAddress.of(owner)).owner();
         sequences.values().forEach(sequence -> ddl.schema().access().setOwner(ObjectAddress.of(sequence), user));
         sequences.clear();
@@ -136,7 +137,7 @@ final class ColumnDefinitions {
         }
         BindContext context = ddl.newBindContext();
         Expr bound = new ExpressionBinder(context, new RowScope(), "DEFAULT expressions").bindAssigned(value, column);
-        String sql = ddl.store(value, table, context);
+        StoredSql sql = ddl.store(value, table, null, context);
         return column.withDefault(bound instanceof Literal literal && literal.value() == null ? null : sql);
     }
 
@@ -163,6 +164,6 @@ final class ColumnDefinitions {
         if (Exprs.dependsOnSession(bound)) {
             throw errorAt(value, ErrorCode.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
         }
-        return column.withDefault(ddl.store(value, table, context));
+        return column.withDefault(ddl.store(value, table, row, context));
     }
 }

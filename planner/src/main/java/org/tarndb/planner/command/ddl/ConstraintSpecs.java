@@ -73,7 +73,7 @@ final class ConstraintSpecs {
         List<String> columns = RowExpressionService.columnNames(node.condition());
         return new CheckDef(
                 name(node.name(), columns.size() == 1 ? columns : List.of(), "check"),
-                ddl.store(node.condition(), table.name(), context));
+                ddl.store(node.condition(), table.name(), table, context));
     }
 
     ForeignKeySpec foreignKey(TableConstraint.ForeignKey node, NameResolver resolver) {

@@ -109,7 +109,7 @@ public final class CreateIndexPlan implements CommandPlan {
             ObjectName name = indexName(table, ddl.catalog());
             IndexSpec spec = spec(table, name, session);
             if (ddl.reserve(name, node.ifNotExists())) {
-                ddl.schema().createIndex(table, spec);
+                ddl.schema().indexes().createIndex(table, spec);
             }
         });
     }

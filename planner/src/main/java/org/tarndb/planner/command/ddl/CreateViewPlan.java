@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.QualifiedName;
@@ -28,9 +29,11 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -70,16 +73,15 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
         ObjectReferences rewriter = new QueryRewriter(ddl, planner.context());
         String sql = SqlPrinter.rewrite(node.query(), rewriter);
         requireUnambiguous(ddl, sql);
-        Set<ObjectAddress> dependencies = dependencies(references, ddl.names().catalog());
-        rewriter.objects().forEach(object -> dependencies.add(ObjectAddress.of(object)));
+        StoredSql stored = new StoredSql(sql, Stream.concat(dependencies(references, ddl.names().catalog()).stream(), rewriter.uses.stream()).toList());
         Set<SchemaObject> used = new HashSet<>();
-        lockTransitively(ddl, dependencies, used);
+        lockTransitively(ddl, stored, used);
         ObjectName name = ddl.nameForCreate(
                 node.name(),
                 node.temporary()
                         || used.stream().anyMatch(object -> object.name().isTemporary()));
         if (ddl.reserve(name, node.orReplace())) {
-            ddl.own(ddl.schema().createObject(id -> new ViewDef(id, name, columns, sql, dependencies)));
+            ddl.own(ddl.schema().createObject(id -> new ViewDef(id, name, columns, stored)));
             return;
         }
         if (!(ddl.catalog().object(name) instanceof ViewDef old)) {
@@ -90,7 +92,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
             throw errorAt(
                     node, ErrorCode.INVALID_OBJECT_DEFINITION, "infinite recursion detected in " + old.describe());
         }
-        replace(ddl, old, new ViewDef(old.id(), name, columns, sql, dependencies));
+        replace(ddl, old, new ViewDef(old.id(), name, columns, stored));
     }
 
     private void replace(DdlContext ddl, ViewDef old, ViewDef view) {
@@ -104,7 +106,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
         }
         ddl.session().authorizer().requireOwner(old); // The owner may have changed during the wait.
         ddl.schema().replaceObject(view);
-        ddl.dependencies().updateViews(old, view);
+        ddl.renames().updateViews(old);
     }
 
     /** Rejects the rare query whose columns cannot all be named, such as {@code *} over unnamed subqueries. */
@@ -131,18 +133,18 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
                         .forEach(column -> addresses.add(ObjectAddress.column(relation, column)));
             }
         });
-        references.groupedByKey().forEach(table -> addresses.add(Dependencies.primaryKey(table)));
+        references.groupedByKey().forEach(table -> addresses.add(ObjectAddress.index(table.primaryKeyIndex()).as(ObjectKind.CONSTRAINT)));
         return addresses;
     }
 
     /** Locks the dependencies of nested views too, so that concurrent replacements cannot form a cycle. */
-    private static void lockTransitively(DdlContext ddl, Set<ObjectAddress> addresses, Set<SchemaObject> locked) {
-        for (ObjectAddress address : addresses) {
+    private static void lockTransitively(DdlContext ddl, StoredSql query, Set<SchemaObject> locked) {
+        for (ObjectAddress address : query.uses()) {
             SchemaObject object = ddl.names().catalog().object(address.id());
             if (object != null && locked.add(object)) {
                 ddl.schema().lock(object, LockMode.ACCESS_SHARE);
                 if (object instanceof ViewDef view) {
-                    lockTransitively(ddl, view.dependencies(), locked);
+                    lockTransitively(ddl, view.query(), locked);
                 }
             }
         }
@@ -153,7 +155,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
         private final References references;
 
         QueryRewriter(DdlContext ddl, BindContext bound) {
-            super(ddl.names(), bound.coercer()::fixedText);
+            super(ddl.names(), bound.coercer());
             this.references = bound.references();
         }
 

@@ -4,30 +4,30 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ObjectType;
-import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DropSet;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.SchemaEditor;
@@ -82,13 +82,27 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         return new Authorizer(catalog(), session.authorizer().userId());
     }
 
-    Dependencies dependencies() {
-        return new Dependencies(schema());
+    Renames renames() {
+        return new Renames(this);
     }
 
-    /** Returns the newest definition of a locked table. */
-    TableDef current(TableDef table) {
-        return Objects.requireNonNull(catalog().table(table.id()));
+    /** Drops objects with their dependents, and reports those that needed CASCADE. */
+    void drop(List<ObjectAddress> targets, boolean cascade) {
+        DropSet dropped = schema().drop(targets, cascade);
+        dropped.addresses().stream()
+                .filter(address -> address.kind() == ObjectKind.COLUMN)
+                .map(dropped.catalog()::containerOf)
+                .distinct()
+                .forEach(renames()::updateViews);
+        if (dropped.needsCascade()) {
+            notice(dropped.cascadeNotice());
+        }
+    }
+
+    /** Returns the newest definition of a locked object. */
+    @SuppressWarnings("unchecked") // An ID keeps its kind.
+    <T extends SchemaObject> T current(T object) {
+        return (T) catalog().containerOf(ObjectAddress.of(object));
     }
 
     /** Looks up an object and locks it exclusively. Returns null if it is missing and {@code ifExists} is true. */
@@ -155,7 +169,11 @@ public record DdlContext(SessionControl session, StatementScope scope) {
     }
 
     private void skip(String reason) {
-        session.context().session().services().notice(reason + ", skipping");
+        notice(reason + ", skipping");
+    }
+
+    void notice(String message) {
+        session.context().session().services().notice(message);
     }
 
     /** Reserves the name of a new object. Returns false if it is in use and {@code ifNotExists} is true. */
@@ -172,14 +190,14 @@ public record DdlContext(SessionControl session, StatementScope scope) {
     }
 
     /**
-     * Returns the SQL text to store for an expression of a table, and locks the objects that it uses.
+     * Returns the stored form of an expression of a table, and locks the objects that it uses.
      *
+     * @param row the table whose columns the expression can read, or null
      * @param bound the context in which the expression has been bound
      */
-    String store(Expression expression, ObjectName table, BindContext bound) {
-        ObjectReferences references = ObjectReferences.inRowExpression(latestNames(), bound.coercer()::fixedText);
-        String sql = SqlPrinter.rewrite(expression, references);
-        for (SchemaObject object : references.objects()) {
+    StoredSql store(Expression expression, ObjectName table, @Nullable TableDef row, BindContext bound) {
+        StoredSql sql = ObjectReferences.inRowExpression(expression, row, bound.names(), bound.coercer());
+        for (SchemaObject object : sql.uses().stream().flatMap(used -> Stream.ofNullable(bound.names().catalog().object(used.id()))).toList()) {
             if (object.name().isTemporary() && !table.isTemporary()) {
                 throw StatementErrors.unsupported("using a temporary object in a permanent table", expression);
             }
@@ -190,17 +208,8 @@ public record DdlContext(SessionControl session, StatementScope scope) {
 
     /** Keeps the type of a new column from being dropped or altered concurrently, and returns it. */
     SqlType lockType(SqlType type) {
-        if (type.baseType().kind() == TypeKind.ENUM) {
-            schema().lock(new TypeDef(type.baseType().enumDef()), LockMode.ACCESS_SHARE);
-        }
+        TypeDef.usedBy(List.of(type)).forEach(used -> schema().lock(used, LockMode.ACCESS_SHARE));
         return type;
     }
 
-    /** Moves a comment to an object's new name. {@code before} is the catalog before the rename. */
-    void moveComment(Catalog before, ObjectAddress address, String newName) {
-        String comment = before.comment(address);
-        if (comment != null) {
-            schema().setComment(address.withName(newName), comment);
-        }
-    }
 }

@@ -1,29 +1,22 @@
 package org.tarndb.planner.command.ddl;
 
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
-import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TypeDef;
-import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.EnumDef;
@@ -56,45 +49,19 @@ public final class EnumCommands {
     /** Plans RENAME VALUE. {@code planners} creates query planners for the catalog at execution time. */
     public static CommandPlan planRename(
             RenameEnumValue node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
-        return DdlPlanner.command(ddl -> renameValue(
-                ddl,
-                node,
-                () -> planners.apply(ddl.scope().view(), ddl.session().context())));
+        return DdlPlanner.command(ddl -> renameValue(ddl, node, planners));
     }
 
     /** Renames a label in the type and in all stored SQL. The SQL is bound to find out which literals are labels. */
-    private static void renameValue(DdlContext ddl, RenameEnumValue node, Supplier<QueryPlanner> planners) {
+    private static void renameValue(DdlContext ddl, RenameEnumValue node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
         TypeDef type = lock(ddl, node.name());
         TypeDef renamed = new TypeDef(type.definition().withRenamedLabel(node.label(), node.newLabel()));
-        List<TableDef> tables = ddl.dependencies().lockTablesUsing(type);
-        Catalog before = ddl.catalog();
-        List<ViewDef> views = new ArrayList<>();
-        for (ViewDef view : before.objects(ViewDef.class)) {
-            if (withoutEscapes(view.sql()).contains(withoutEscapes(node.label()))) {
-                ddl.schema().lock(view);
-                views.add(rewrite(view, planners.get(), renamed));
-            }
-        }
+        List<SchemaObject> users = ddl.renames().lockUsersOf(type);
+        List<QueryPlanner> before = users.stream().map(user -> planners.apply(ddl.scope().view(), ddl.session().context())).toList();
         ddl.schema().replaceObject(renamed);
-        views.forEach(ddl.schema()::replaceObject);
-        tables.forEach(table -> rewrite(ddl, table, before, renamed));
-    }
-
-    private static String withoutEscapes(String text) {
-        return text.replaceAll("['\\\\]", "");
-    }
-
-    private static ViewDef rewrite(ViewDef view, QueryPlanner planner, TypeDef renamed) {
-        Query query = (Query) new SqlParser().parse(view.sql());
-        planner.context().inStoredSql(() -> planner.plan(query));
-        return view.withQuery(
-                SqlPrinter.rewrite(query, new LabelRewriter(planner.context().coercer(), renamed)),
-                view.dependencies());
-    }
-
-    private static void rewrite(DdlContext ddl, TableDef table, Catalog before, TypeDef renamed) {
-        StoredExpressions.rewriteBound(
-                ddl, table, before, (coercer, expression, column) -> new LabelRewriter(coercer, renamed));
+        for (int i = 0; i < users.size(); i++) {
+            ObjectHandler.of(users.get(i)).rewriteBound(ddl, users.get(i), before.get(i), coercer -> new LabelRewriter(coercer, renamed));
+        }
     }
 
     private static TypeDef lock(DdlContext ddl, QualifiedName name) {

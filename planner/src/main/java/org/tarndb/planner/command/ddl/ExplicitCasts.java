@@ -12,7 +12,6 @@ import org.tarndb.parser.ast.expression.IsNull;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.Coercer;
-import org.tarndb.planner.command.show.DdlGenerator;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;

@@ -13,7 +13,6 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.statement.CreateIndex;
-import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.constraint.RowExpressionBinder;
@@ -21,6 +20,8 @@ import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.error.ErrorCode;
@@ -36,6 +37,7 @@ final class IndexShapeBuilder {
 
     private final TableDef table;
     private final EvaluationContext statement;
+    private final List<ObjectAddress> uses = new ArrayList<>();
 
     IndexShapeBuilder(TableDef table, EvaluationContext statement) {
         this.table = table;
@@ -56,7 +58,7 @@ final class IndexShapeBuilder {
         return new IndexShape(columns(node), node.unique())
                 .withNullsDistinct(node.nullsDistinct())
                 .withIncluded(included(node))
-                .withPredicate(node.where() == null ? null : predicate(node.where()));
+                .withPredicate(node.where() == null ? null : predicate(node.where())).withUses(uses);
     }
 
     private List<IndexColumn> columns(CreateIndex node) {
@@ -132,10 +134,9 @@ final class IndexShapeBuilder {
 
     /** Compiles an expression into the shared cache and returns its normalized text. */
     private String compile(Expression node, RowExpressionBinder binder) {
-        String sql = SqlPrinter.rewrite(
-                node,
-                ObjectReferences.inRowExpression(NameResolver.ofTypes(table.columns()), binder.coercer()::fixedText));
-        new RowExpressionService().compile(table, sql);
-        return sql;
+        StoredSql sql = ObjectReferences.inRowExpression(node, table, NameResolver.ofTypes(table.columns()), binder.coercer());
+        new RowExpressionService().compile(table, sql.text());
+        uses.addAll(sql.uses());
+        return sql.text();
     }
 }

@@ -2,10 +2,8 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -18,7 +16,9 @@ import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -29,7 +29,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.schema.SchemaEditor;
 
 /** DROP, RENAME and COMMENT for every kind of object, and CREATE SCHEMA. */
 public final class ObjectCommands {
@@ -57,34 +56,38 @@ public final class ObjectCommands {
     }
 
     static void drop(DdlContext ddl, Drop node) {
-        boolean cascade = node.behavior() == DropBehavior.CASCADE;
-        switch (node.type()) {
-            case SCHEMA ->
-                node.names().stream()
-                        .map(ObjectCommands::schemaName)
-                        .distinct()
-                        .forEach(name -> dropSchema(ddl, name, node.ifExists(), cascade));
-            case INDEX -> dropIndexes(ddl, node, cascade);
-            default ->
-                ddl.dependencies()
-                        .drop(
-                                node.names().stream()
-                                        .flatMap(
-                                                name -> Stream.ofNullable(ddl.lock(name, node.type(), node.ifExists())))
-                                        .toList(),
-                                cascade);
-        }
+        ddl.drop(
+                node.names().stream().flatMap(name -> Stream.ofNullable(lockToDrop(ddl, name, node))).toList(),
+                node.behavior() == DropBehavior.CASCADE);
     }
 
-    static void dropSchema(DdlContext ddl, String name, boolean ifExists, boolean cascade) {
-        if (ifExists && !ddl.names().catalog().schemas().contains(name)) {
-            ddl.skipMissing(ObjectType.SCHEMA, name);
-            return;
+    private static @Nullable ObjectAddress lockToDrop(DdlContext ddl, QualifiedName name, Drop node) {
+        NameResolver names = ddl.names();
+        if (node.type() != ObjectType.SCHEMA && node.type() != ObjectType.INDEX) {
+            SchemaObject object = ddl.lock(name, node.type(), node.ifExists());
+            return object == null ? null : ObjectAddress.of(object);
         }
-        if (cascade) {
-            ddl.dependencies().drop(ddl.schema().lockSchema(name), true);
+        // PostgreSQL has no index for a foreign key, so IF EXISTS must skip it.
+        boolean exists = node.type() == ObjectType.SCHEMA ? names.catalog().schemas().contains(schemaName(name)) : names.catalog().isNameInUse(names.resolveIndex(name));
+        if (!exists && node.ifExists()) {
+            ddl.skipMissing(node.type(), name.last().text());
+            return null;
         }
-        ddl.schema().dropSchema(name);
+        if (node.type() == ObjectType.SCHEMA) {
+            return ObjectAddress.schema(schemaName(name));
+        }
+        IndexDef index = index(names, name);
+        return ObjectAddress.index(index.id() == ForeignKeyDef.PRIMARY_KEY ? index : ddl.schema().indexes().lockIndex(names.resolveIndex(name), LockMode.ROW_EXCLUSIVE));
+    }
+
+    /** Looks up an index, which may be that of a primary key. */
+    private static IndexDef index(NameResolver names, QualifiedName name) {
+        for (ObjectAddress address : names.catalog().find(Namespace.RELATION, names.resolveIndex(name))) {
+            if (address.kind() == ObjectKind.INDEX && address.part() == ForeignKeyDef.PRIMARY_KEY) {
+                return Objects.requireNonNull(names.catalog().table(address.id())).primaryKeyIndex();
+            }
+        }
+        return names.requireIndex(name);
     }
 
     static String schemaName(QualifiedName name) {
@@ -97,36 +100,6 @@ public final class ObjectCommands {
                     name, ErrorCode.DEPENDENT_OBJECTS, "schema \"" + schema + "\" is required by the database system");
         }
         return schema;
-    }
-
-    private static void dropIndexes(DdlContext ddl, Drop node, boolean cascade) {
-        NameResolver names = ddl.names();
-        Set<ObjectName> indexes = new LinkedHashSet<>();
-        for (QualifiedName name : node.names()) {
-            ObjectName resolved = names.resolveIndex(name);
-            // PostgreSQL has no index for a foreign key, so IF EXISTS must skip it.
-            if (node.ifExists() && !names.catalog().isNameInUse(resolved)) {
-                ddl.skipMissing(ObjectType.INDEX, resolved.name());
-                continue;
-            }
-            if (primaryKeyTable(names, name) != null) {
-                throw SchemaEditor.dependencyError("index \"" + name + "\"", "primary key")
-                        .withHint("Use ALTER TABLE ... DROP CONSTRAINT instead.");
-            }
-            names.requireIndex(name);
-            indexes.add(resolved);
-        }
-        indexes.forEach(index -> ddl.schema().dropIndex(index, cascade));
-    }
-
-    /** Returns the table whose primary key has the name, or null. */
-    private static @Nullable TableDef primaryKeyTable(NameResolver names, QualifiedName name) {
-        TableDef table = names.catalog().tableOfConstraint(names.resolveIndex(name));
-        return table != null
-                        && table.hasPrimaryKey()
-                        && table.primaryKeyName().equals(name.last().text())
-                ? table
-                : null;
     }
 
     public static void rename(DdlContext ddl, Rename node) {
@@ -148,7 +121,7 @@ public final class ObjectCommands {
                     ObjectName name =
                             new ObjectName(object.name().schema(), node.target().text());
                     ddl.schema().reserveName(name);
-                    ddl.dependencies().rename(object, name);
+                    ddl.renames().rename(object, name);
                 }
             }
         }
@@ -168,7 +141,7 @@ public final class ObjectCommands {
     private static void moveIfNeeded(DdlContext ddl, SchemaObject object, String schema) {
         SchemaObject current = ddl.catalog().object(object.id());
         if (current != null && !current.name().schema().equals(schema)) {
-            ddl.dependencies()
+            ddl.renames()
                     .rename(current, new ObjectName(schema, current.name().name()));
         }
     }
@@ -182,33 +155,22 @@ public final class ObjectCommands {
                         ObjectAddress.schema(newName),
                         unused -> ddl.catalog().access().acl(ObjectAddress.schema(name)));
         objects.forEach(object -> moveIfNeeded(ddl, object, newName));
-        ddl.moveComment(ddl.catalog(), ObjectAddress.schema(name), newName);
-        ddl.schema().dropSchema(name);
+        ddl.schema().setComment(ObjectAddress.schema(newName), ddl.catalog().comment(ObjectAddress.schema(name)));
+        ddl.drop(List.of(ObjectAddress.schema(name)), false);
     }
 
     private static void renameIndex(DdlContext ddl, Rename node) {
         NameResolver names = ddl.names();
         ObjectName name = names.resolveIndex(node.name());
-        String newName = node.target().text();
-        TableDef keyed = primaryKeyTable(names, node.name());
-        if (keyed != null) {
-            renameConstraint(ddl, keyed, name.name(), newName);
-        } else if (!node.ifExists() || names.catalog().isNameInUse(name)) {
-            IndexDef index = names.requireIndex(node.name());
-            ddl.schema().renameIndex(name, newName);
-            moveKeyComments(ddl, index.tableId(), name.name(), newName);
+        if (node.ifExists() && !names.catalog().isNameInUse(name)) {
+            return;
         }
-    }
-
-    static void renameConstraint(DdlContext ddl, TableDef table, String name, String newName) {
-        ddl.schema().renameConstraint(table, name, newName);
-        moveKeyComments(ddl, table.id(), name, newName);
-    }
-
-    /** Moves both comments of a key, whose constraint and index share their name. */
-    private static void moveKeyComments(DdlContext ddl, long tableId, String name, String newName) {
-        for (ObjectKind kind : List.of(ObjectKind.INDEX, ObjectKind.CONSTRAINT)) {
-            ddl.moveComment(ddl.names().catalog(), new ObjectAddress(kind, tableId, name), newName);
+        IndexDef index = index(names, node.name());
+        if (index.id() == ForeignKeyDef.PRIMARY_KEY) {
+            TableDef table = Objects.requireNonNull(names.catalog().table(index.tableId()));
+            ddl.schema().constraints().renameConstraint(table, name.name(), node.target().text());
+        } else {
+            ddl.schema().indexes().renameIndex(name, node.target().text());
         }
     }
 
@@ -224,10 +186,7 @@ public final class ObjectCommands {
             return ObjectAddress.schema(schema);
         }
         if (node.type() == ObjectType.INDEX) {
-            TableDef keyed = primaryKeyTable(names, node.name());
-            return keyed == null
-                    ? ObjectAddress.index(names.requireIndex(node.name()))
-                    : ObjectAddress.constraint(keyed, keyed.primaryKeyName());
+            return ObjectAddress.index(index(names, node.name()));
         }
         Identifier member = node.member();
         if (member == null) {
@@ -235,19 +194,19 @@ public final class ObjectCommands {
         }
         SchemaObject relation = lockToComment(ddl, node, ddl.actualType(node.name(), ObjectType.TABLE));
         if (node.type() == ObjectType.COLUMN) {
-            NameResolver.requireColumn(relation, member);
-            return ObjectAddress.column(relation, member.text());
+            return ObjectAddress.column(relation, NameResolver.requireColumn(relation, member));
         }
-        return requireConstraint(relation, member);
+        return requireConstraint(ddl, relation, member);
     }
 
     private static SchemaObject lockToComment(DdlContext ddl, Comment node, ObjectType type) {
         return Objects.requireNonNull(ddl.lock(node.name(), type, false, LockMode.SHARE_UPDATE_EXCLUSIVE));
     }
 
-    static ObjectAddress requireConstraint(SchemaObject relation, Identifier member) {
-        if (relation instanceof TableDef table && table.hasConstraint(member.text())) {
-            return ObjectAddress.constraint(table, member.text());
+    static ObjectAddress requireConstraint(DdlContext ddl, SchemaObject relation, Identifier member) {
+        ObjectAddress address = ddl.catalog().findPart(relation.id(), Namespace.CONSTRAINT, member.text());
+        if (address != null) {
+            return address;
         }
         throw errorAt(
                 member,

@@ -1,13 +1,11 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Cast;
@@ -17,13 +15,18 @@ import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
 
@@ -35,38 +38,18 @@ class ObjectReferences implements SqlRewriter {
     private static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
 
     private final NameResolver names;
-    private final UnaryOperator<String> literals;
-    private final Set<SchemaObject> objects = new LinkedHashSet<>();
+    private final @Nullable Coercer coercer;
+    final List<ObjectAddress> uses = new ArrayList<>();
 
-    private ObjectReferences(NameResolver names) {
-        this(names, UnaryOperator.identity());
-    }
-
-    /** Creates a rewriter that also passes each string literal through {@code literals}. */
-    ObjectReferences(NameResolver names, UnaryOperator<String> literals) {
+    /** Creates a rewriter. {@code coercer} has bound the SQL and knows its literals, or is null to keep them. */
+    ObjectReferences(NameResolver names, @Nullable Coercer coercer) {
         this.names = names;
-        this.literals = literals;
-    }
-
-    /** Returns whether a stored expression refers to an object. */
-    static boolean uses(@Nullable String sql, SchemaObject object, Catalog catalog) {
-        // Avoid parsing every expression in the database. Quotes in a name are escaped in the text.
-        if (sql == null
-                || !withoutQuotes(sql).contains(withoutQuotes(object.name().name()))) {
-            return false;
-        }
-        ObjectReferences references = new ObjectReferences(new NameResolver(catalog, SearchPath.DEFAULT));
-        SqlPrinter.rewrite(new SqlParser().parseExpression(sql), references);
-        return references.objects.stream().anyMatch(found -> found.id() == object.id());
-    }
-
-    private static String withoutQuotes(String text) {
-        return text.replace("\"", "").replace("'", "");
+        this.coercer = coercer;
     }
 
     /** Returns a rewriter of stored SQL that renames one object of the catalog. */
     static SqlRewriter renaming(SchemaObject renamed, ObjectName newName, Catalog catalog) {
-        return new ObjectReferences(new NameResolver(catalog, SearchPath.DEFAULT)) {
+        return new ObjectReferences(new NameResolver(catalog, SearchPath.DEFAULT), null) {
             @Override
             ObjectName nameOf(SchemaObject object) {
                 return object.id() == renamed.id() ? newName : object.name();
@@ -74,14 +57,19 @@ class ObjectReferences implements SqlRewriter {
         };
     }
 
-    /** Returns a rewriter that also removes the qualifiers of columns, so that their table can be renamed. */
-    static ObjectReferences inRowExpression(NameResolver names, UnaryOperator<String> literals) {
-        return new ObjectReferences(names, literals) {
+    /** Returns the stored form of an expression. Its columns lose their qualifiers, so that the table can be renamed. */
+    static StoredSql inRowExpression(Expression expression, @Nullable TableDef row, NameResolver names, Coercer coercer) {
+        ObjectReferences references = new ObjectReferences(names, coercer) {
             @Override
             public QualifiedName column(QualifiedName name) {
+                int ordinal = row == null ? -1 : row.ordinalOf(name.last().text());
+                if (row != null && ordinal >= 0) {
+                    uses.add(ObjectAddress.of(ObjectKind.COLUMN, 0, row.columnNumber(ordinal)));
+                }
                 return QualifiedName.of(Identifiers.of(name.last().text()));
             }
         };
+        return new StoredSql(SqlPrinter.rewrite(expression, references), references.uses);
     }
 
     static QualifiedName qualified(ObjectName name) {
@@ -91,10 +79,6 @@ class ObjectReferences implements SqlRewriter {
     /** Returns the string literal that names a sequence. */
     static Expression literal(ObjectName name) {
         return new Literal.StringLiteral(NameResolver.print(name), Position.NONE);
-    }
-
-    Set<SchemaObject> objects() {
-        return objects;
     }
 
     /** Returns the name to print for an object. */
@@ -112,7 +96,11 @@ class ObjectReferences implements SqlRewriter {
 
     @Override
     public String string(String text) {
-        return literals.apply(text);
+        if (coercer == null) {
+            return text;
+        }
+        Stream.ofNullable(coercer.typeOf(text)).map(TypeDef::addressesOf).forEach(uses::addAll);
+        return coercer.fixedText(text);
     }
 
     @Override
@@ -121,7 +109,7 @@ class ObjectReferences implements SqlRewriter {
         if (object == null || object.kind() != ObjectKind.TYPE) {
             return type;
         }
-        objects.add(object);
+        uses.add(ObjectAddress.of(object));
         return new TypeName(
                 qualified(nameOf(object)), type.modifiers(), type.interval(), type.array(), type.position());
     }
@@ -151,7 +139,7 @@ class ObjectReferences implements SqlRewriter {
         if (object == null || isType != (object.kind() == ObjectKind.TYPE)) {
             return literal;
         }
-        objects.add(object);
+        uses.add(ObjectAddress.of(object));
         return literal(nameOf(object));
     }
 
@@ -163,7 +151,7 @@ class ObjectReferences implements SqlRewriter {
         }
         QualifiedName name = NameResolver.parse(literal.value());
         SchemaObject sequence = find(name) instanceof SequenceDef found ? found : names.requireSequence(name);
-        objects.add(sequence);
+        uses.add(ObjectAddress.of(sequence));
         List<Expression> arguments = new ArrayList<>(call.arguments());
         arguments.set(0, literal(nameOf(sequence)));
         return FunctionCall.of(call.name().last(), arguments);

@@ -1,7 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.DropBehavior;
@@ -46,8 +45,7 @@ public final class OwnerCommands {
                     .withHint("Change the owner of its table instead.");
         }
         setOwner(ddl, address, owner);
-        ddl.dependencies()
-                .sequencesOwnedBy(object)
+        ddl.catalog().sequencesOf(object)
                 .forEach(sequence -> setOwner(ddl, ObjectAddress.of(sequence), owner));
     }
 
@@ -68,18 +66,7 @@ public final class OwnerCommands {
 
     public static void drop(DdlContext ddl, DropOwned node) {
         List<Long> users = resolve(ddl, node.users());
-        List<ObjectAddress> owned = lockOwnedBy(ddl, users);
-        boolean cascade = node.behavior() == DropBehavior.CASCADE;
-        ddl.dependencies()
-                .drop(
-                        owned.stream()
-                                .flatMap(address ->
-                                        Stream.ofNullable(ddl.catalog().object(address.id())))
-                                .toList(),
-                        cascade);
-        owned.stream()
-                .filter(address -> address.kind() == ObjectKind.SCHEMA)
-                .forEach(address -> ObjectCommands.dropSchema(ddl, address.name(), false, cascade));
+        ddl.drop(lockOwnedBy(ddl, users), node.behavior() == DropBehavior.CASCADE);
         for (long user : users) {
             for (ObjectAddress address : ddl.catalog().access().dependentsOf(user)) {
                 ddl.schema().access().update(address, acl -> acl.withoutGrantee(user));

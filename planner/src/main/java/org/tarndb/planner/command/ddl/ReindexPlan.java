@@ -50,7 +50,7 @@ public final class ReindexPlan implements CommandPlan {
         if (online == null) {
             DdlContext.run(session, ddl -> {
                 Target target = target(ddl.names());
-                target.indexes.forEach(index -> ddl.schema().reindex(target.table, index.name()));
+                target.indexes.forEach(index -> ddl.schema().indexes().reindex(target.table, index.name()));
             });
             return null;
         }

@@ -12,8 +12,6 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
-import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -48,7 +46,7 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
         int needed = 0;
         for (int i = 0; i < after.columns().size(); i++) {
             String name = after.columns().get(i).name();
-            int old = keepsOrdinals() ? i : before.ordinalOf(name);
+            int old = before.ordinalOfNumber(after.columnNumber(i));
             String alias = old < 0
                     ? unusedName(name)
                     : old < oldAliases.size()
@@ -58,10 +56,6 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
             needed = alias.equals(name) ? needed : i + 1;
         }
         return aliases.subList(0, needed);
-    }
-
-    private boolean keepsOrdinals() {
-        return before.columns().size() == after.columns().size();
     }
 
     /** Returns an alias for a new column that matches no name in the view and takes no part in a natural join. */
@@ -100,11 +94,4 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
         });
     }
 
-    /** Returns a dependency of the view with the column's current name. */
-    ObjectAddress dependency(ObjectAddress address) {
-        return address.kind() == ObjectKind.COLUMN && address.id() == before.id() && keepsOrdinals()
-                ? address.withName(
-                        after.columns().get(before.ordinalOf(address.name())).name())
-                : address;
-    }
 }

@@ -2,7 +2,6 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -36,27 +35,6 @@ import org.tarndb.txn.schema.SchemaEditor;
  */
 final class StoredExpressions {
     private StoredExpressions() {}
-
-    /** Returns the names of the check constraints that reference a column. */
-    static List<String> checksReferencing(TableDef table, String column) {
-        return table.checks().stream()
-                .filter(check -> references(check.sql(), column))
-                .map(CheckDef::name)
-                .toList();
-    }
-
-    /** Returns the generated columns that are computed from a column. */
-    static List<ColumnDef> generatedFrom(TableDef table, String source) {
-        return table.columns().stream()
-                .filter(column ->
-                        column.isGenerated() && references(Objects.requireNonNull(column.defaultSql()), source))
-                .toList();
-    }
-
-    private static boolean references(String sql, String column) {
-        return RowExpressionService.columnNames(new SqlParser().parseExpression(sql))
-                .contains(column);
-    }
 
     /** Replaces one column of a locked table and rewrites all of the table's expressions, preserving their meaning. */
     static void rewrite(SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, SqlRewriter rewriter) {
@@ -104,7 +82,7 @@ final class StoredExpressions {
             SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, Rewriters rewriters) {
         UnaryOperator<String> rewrite = sql -> rewriters.rewrite(sql, -1);
         List<CheckDef> checks = table.checks().stream()
-                .map(check -> new CheckDef(check.name(), rewrite.apply(check.sql()), check.validated()))
+                .map(check -> check.rewrite(rewrite))
                 .toList();
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();
         table.indexes().forEach(index -> shapes.put(index.id(), index.shape().withExpressions(rewrite)));
@@ -112,11 +90,12 @@ final class StoredExpressions {
                 schema.alterTable(table, new TableAlteration.ChangeColumn(ordinal, replacement, checks, shapes));
         for (int i = 0; i < current.columns().size(); i++) {
             ColumnDef column = current.columns().get(i);
-            if (column.defaultSql() != null) {
+            if (column.expression() != null) {
+ String sql = rewriters.rewrite(column.expression().text(), i);
                 current = schema.alterTable(
                         current,
                         new TableAlteration.ChangeColumn(
-                                i, column.withDefault(rewriters.rewrite(column.defaultSql(), i))));
+                                i, column.withDefault(column.expression().rewrite(old -> sql))));
             }
         }
     }

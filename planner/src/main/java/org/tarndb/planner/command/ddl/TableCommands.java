@@ -28,6 +28,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -91,7 +92,7 @@ public final class TableCommands {
         for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {
             NameResolver names = ddl.latestNames();
             ddl.session().authorizer().require(names.requireTable(foreignKey.table()), Privilege.REFERENCES);
-            ddl.schema().addForeignKey(table, specs.foreignKey(foreignKey, names));
+            ddl.schema().constraints().addForeignKey(table, specs.foreignKey(foreignKey, names));
             // The name may denote another table after a lock wait.
             ddl.latestAuthorizer().require(ddl.latestNames().requireTable(foreignKey.table()), Privilege.REFERENCES);
         }
@@ -185,17 +186,17 @@ public final class TableCommands {
 
     /** Empties or drops the temporary tables that have an ON COMMIT action, which are given by ID. */
     public static void runOnCommit(Map<Long, OnCommit> actions, StatementScope scope) {
-        List<TableDef> dropped = new ArrayList<>();
+        List<ObjectAddress> dropped = new ArrayList<>();
         List<TableDef> emptied = new ArrayList<>();
         actions.forEach((id, action) -> {
             TableDef table = scope.view().catalog().table(id);
             if (table != null && action == OnCommit.DROP) {
-                dropped.add(table);
+                dropped.add(ObjectAddress.of(table));
             } else if (table != null) {
                 emptied.add(table);
             }
         });
-        new Dependencies(scope.schema()).drop(dropped, true);
+        scope.schema().drop(dropped, true);
         if (emptied.stream()
                 .anyMatch(table ->
                         scope.view().table(table).scan(KeyRange.all(), false).next())) {
@@ -242,7 +243,7 @@ public final class TableCommands {
         ddl.schema().truncate(tables);
         for (TableDef table : tables) {
             if (node.restartIdentity()) {
-                for (SequenceDef sequence : ddl.dependencies().sequencesOwnedBy(table)) {
+                for (SequenceDef sequence : ddl.catalog().sequencesOf(table)) {
 
                     ddl.schema().lock(sequence);
                     ddl.schema().restartSequence(sequence, sequence.options().start());

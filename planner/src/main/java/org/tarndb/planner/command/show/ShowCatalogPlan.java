@@ -13,6 +13,8 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.command.ddl.DdlGenerator;
+import org.tarndb.planner.command.ddl.DdlScript;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -25,7 +27,6 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.view.ReadView;
 
@@ -86,7 +87,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
     private List<@Nullable Object[]> tables(Catalog catalog) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (SchemaObject object : visible(catalog.objects())) {
-            if (object instanceof TableDef || object instanceof ViewDef) {
+            if (object.kind().hasRows()) {
                 rows.add(row(
                         object.name().schema(),
                         object.name().name(),

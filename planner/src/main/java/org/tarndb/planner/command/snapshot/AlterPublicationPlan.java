@@ -97,7 +97,7 @@ public record AlterPublicationPlan(
     public @Nullable Rows run(SessionControl session) {
 
         session.write(scope -> scope.schema()
-                .alterPublication(
+                .publications().alter(
                         name,
                         publication -> apply(
                                 publication, session.context(), scope.view().catalog())));

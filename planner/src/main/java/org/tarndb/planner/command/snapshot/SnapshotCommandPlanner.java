@@ -283,7 +283,7 @@ public final class SnapshotCommandPlanner {
                     provider.checkExpirable(location);
                 }
                 scope.schema()
-                        .createPublication(new PublicationSpec(
+                        .publications().create(new PublicationSpec(
                                 name,
                                 published,
                                 location.uri(),
@@ -312,7 +312,7 @@ public final class SnapshotCommandPlanner {
             }
             session.write(scope -> {
                 if (!node.ifExists() || scope.view().catalog().publications().containsKey(name)) {
-                    scope.schema().dropPublication(name);
+                    scope.schema().publications().drop(name);
                 }
             });
         });

@@ -70,6 +70,11 @@ final class ObjectFunctions implements FunctionLibrary {
                 "Name of an encoding.",
                 a -> a.integer(0) == UTF8_ENCODING ? "UTF8" : "");
         d.setReturning(
+                        "pg_identify_object(classid oid, objid oid, objsubid integer) -> table(type text, schema text, name text, identity text)",
+                        "Kind and names of an object in `pg_depend`.",
+                        a -> List.<Object[]>of(names(a).identify(new PgObjects.Location(a.integer(0), a.integer(1), a.integer(2)))).iterator())
+                .stable();
+        d.setReturning(
                 "pg_get_keywords() -> table(word text, catcode text, catdesc text)",
                 "The SQL keywords.",
                 a -> keywords());

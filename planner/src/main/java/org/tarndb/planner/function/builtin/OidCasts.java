@@ -21,7 +21,7 @@ record OidCasts(OidAlias alias, PgNames names) {
             case REGTYPE -> undefined(ErrorCode.UNDEFINED_OBJECT, "type", value);
             case REGNAMESPACE -> undefined(ErrorCode.UNDEFINED_SCHEMA, "schema", value);
             case REGROLE -> undefined(ErrorCode.UNDEFINED_OBJECT, "role", value);
-            case REGPROC -> undefined(ErrorCode.UNDEFINED_FUNCTION, "function", value);
+            case REGPROC, REGPROCEDURE -> undefined(ErrorCode.UNDEFINED_FUNCTION, "function", value);
         });
     }
 
@@ -46,6 +46,7 @@ record OidCasts(OidAlias alias, PgNames names) {
                 Optional.ofNullable(names.objects().catalog().access().user(simpleName(text)))
                         .map(user -> PgObjects.userOid(user.id()));
             case REGPROC -> PgFunctions.find(simpleName(text.replaceFirst("^pg_catalog\\.", "")));
+            case REGPROCEDURE -> throw unsupportedSignature();
         };
     }
 
@@ -63,6 +64,11 @@ record OidCasts(OidAlias alias, PgNames names) {
             case REGROLE ->
                 Optional.ofNullable(objects.user(oid)).map(UserDef::name).map(Identifiers::quote);
             case REGPROC -> PgFunctions.nameOf(oid);
+            case REGPROCEDURE -> PgFunctions.nameOf(oid).map(name -> { throw unsupportedSignature(); });
         };
+    }
+
+    private static TarnException unsupportedSignature() {
+        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "the signatures of built-in functions are not supported");
     }
 }

@@ -32,6 +32,7 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
@@ -77,8 +78,7 @@ class ScanTest {
             if (statement.view().catalog().table(NAME) != null) {
                 statement
                         .schema()
-                        .dropTable(Objects.requireNonNull(
-                                statement.view().catalog().table(NAME)));
+                        .drop(statement.view().catalog().find(Namespace.RELATION, NAME), false);
             }
             return true;
         });
@@ -94,7 +94,7 @@ class ScanTest {
                             "t_pk",
                             List.of()));
             statement
-                    .schema()
+                    .schema().indexes()
                     .createIndex(
                             table,
                             new IndexSpec("t_v", List.of(new IndexColumn(1, descending, nullsFirst)), false, false));

@@ -1,4 +1,4 @@
-package org.tarndb.storage.version;
+package org.tarndb.storage.tree;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,12 +1,13 @@
-package org.tarndb.storage.version;
+package org.tarndb.storage.tree;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable map from object IDs, stored as a radix tree. An update copies only the path to one entry. */
-final class IdMap<V> {
+public final class IdMap<V> {
     private static final int BITS = 4;
     private static final int MASK = (1 << BITS) - 1;
     private static final Object[] EMPTY_NODE = {};
@@ -21,13 +22,12 @@ final class IdMap<V> {
         this.shift = shift;
     }
 
-    static <V> IdMap<V> empty() {
+    public static <V> IdMap<V> empty() {
         return new IdMap<>(EMPTY_NODE, 0);
     }
 
     @SuppressWarnings("unchecked") // All stored values have type V.
-    @Nullable
-    V get(long id) {
+    public @Nullable V get(long id) {
         Object found = covers(id) ? root : null;
         for (int position = shift; position >= 0 && found != null; position -= BITS) {
             found = child((Object[]) found, (int) (id >>> position) & MASK);
@@ -36,19 +36,19 @@ final class IdMap<V> {
     }
 
     /** Returns a copy with an entry set, or removed if the value is null. */
-    IdMap<V> with(long id, @Nullable V value) {
+    public IdMap<V> with(long id, @Nullable V value) {
         return covers(id)
                 ? new IdMap<>(update(root, shift, id, value), shift)
-                : new IdMap<V>(new Object[] {root}, shift + BITS).with(id, value);
+                : new IdMap<V>(isEmpty() ? root : new Object[] {root}, shift + BITS).with(id, value);
     }
 
     /** Returns the IDs in ascending order. */
-    List<Long> ids() {
+    public List<Long> ids() {
         return idsNotIn(empty());
     }
 
     /** Returns the IDs that another map lacks or maps to another object. Skips the nodes that the maps share. */
-    List<Long> idsNotIn(IdMap<V> other) {
+    public List<Long> idsNotIn(IdMap<V> other) {
         Object theirs = other.root;
         for (int position = other.shift; position != shift; position += position < shift ? BITS : -BITS) {
             theirs = position < shift ? new Object[] {theirs} : theirs == null ? null : child((Object[]) theirs, 0);
@@ -71,6 +71,15 @@ final class IdMap<V> {
             Object other = theirs == null ? null : child((Object[]) theirs, slot);
             compare(node[slot], other, position - BITS, id | (long) slot << position, ids);
         }
+    }
+
+    public boolean isEmpty() {
+        return root.length == 0;
+    }
+
+    /** Returns the values in the order of their IDs. */
+    public List<V> values() {
+        return ids().stream().map(id -> Objects.requireNonNull(get(id))).toList();
     }
 
     private boolean covers(long id) {

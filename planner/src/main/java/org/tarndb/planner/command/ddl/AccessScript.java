@@ -1,4 +1,4 @@
-package org.tarndb.planner.command.show;
+package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.parser.Identifiers.quote;
 

@@ -1,0 +1,196 @@
+package org.tarndb.planner.command.ddl;
+
+import static org.tarndb.parser.Identifiers.quote;
+import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.txn.sequence.Sequences;
+
+/** The statements that recreate a set of objects, in an order that the catalog's dependency graph determines. */
+public final class DdlScript {
+    /** The groups of statements that follow the CREATE statements, in the order of a dump. */
+    enum Section { OWNED_BY, DEFERRED, OPTIONS, ROWS, POSITIONS }
+
+    final Catalog catalog;
+    final DdlGenerator ddl;
+    /** The source of sequence positions, or null if the script has no data. */
+    final @Nullable Sequences sequences;
+
+    private final Set<SchemaObject> objects;
+    private final Map<Long, String> creates = new HashMap<>();
+    /** The parts that have statements of their own, so that their dependencies do not delay their object. */
+    private final Set<ObjectAddress> separate = new HashSet<>();
+
+    private final Map<Section, List<String>> sections = new EnumMap<>(Section.class);
+    private final SortedMap<Long, String> activeKeys = new TreeMap<>();
+    private final SortedMap<Long, String> buildingKeys = new TreeMap<>();
+    private final List<String> statements = new ArrayList<>();
+
+    private DdlScript(Catalog catalog, Stream<SchemaObject> objects, @Nullable Sequences sequences) {
+        this.catalog = catalog;
+        this.ddl = new DdlGenerator(catalog);
+        this.sequences = sequences;
+        this.objects = new LinkedHashSet<>(sorted(objects));
+        this.objects.forEach(object -> ObjectHandler.of(object).dump(object, this));
+    }
+
+    /** Sorts by kind and name, so that the script does not depend on the order of creation. */
+    private static List<SchemaObject> sorted(Stream<SchemaObject> objects) {
+        return objects.sorted(Comparator.comparing((SchemaObject object) -> object.kind().hasRows())
+                        .thenComparing(object -> object.kind() == ObjectKind.SEQUENCE)
+                        .thenComparing(SchemaObject::kind)
+                        .thenComparing(DdlGenerator::name))
+                .toList();
+    }
+
+    /** Returns the script for a table or view, with its sequences, indexes, constraints and comments. */
+    public static List<String> ofRelation(Catalog catalog, SchemaObject relation) {
+        DdlScript script = new DdlScript(catalog, withSequences(catalog, List.of(relation)), null);
+        script.addContent(Section.OWNED_BY, Section.DEFERRED);
+        script.addComments(false);
+        script.addSection(Section.OPTIONS);
+        return script.statements;
+    }
+
+    private static Stream<SchemaObject> withSequences(Catalog catalog, List<SchemaObject> relations) {
+        return Stream.concat(relations.stream().map(relation -> catalog.containerOf(ObjectAddress.of(relation))), relations.stream().flatMap(relation -> catalog.sequencesOf(relation).stream()));
+    }
+
+    /** Behaves like {@link #ofDatabase} for some tables or views, but omits everything that they merely depend on. */
+    public static List<String> ofRelations(Catalog catalog, List<SchemaObject> relations, Sequences sequences) {
+        DdlScript script = new DdlScript(catalog, withSequences(catalog, relations), sequences);
+        script.addContent(Section.values());
+        script.addComments(false);
+        script.statements.addAll(AccessScript.ofObjects(catalog, script.objects));
+        return script.statements;
+    }
+
+    /** Returns the script for all permanent objects. A COPY statement marks the place of each table's rows. */
+    public static List<String> ofDatabase(Catalog catalog, Sequences sequences) {
+        DdlScript script = new DdlScript(catalog, catalog.objects().stream().filter(object -> !object.name().isTemporary()), sequences);
+        for (String schema : catalog.schemas()) {
+            if (!schema.equals(Catalog.DEFAULT_SCHEMA) && !SearchPath.isTemporary(schema)) {
+                script.statements.add("CREATE SCHEMA " + quote(schema));
+            }
+        }
+        script.addContent(Section.values());
+        script.addComments(true);
+        script.statements.addAll(AccessScript.of(catalog));
+        catalog.publications().values().forEach(script::addPublication);
+        // Properties come last, so that loading does not retain history.
+        for (DatabaseProperty property : DatabaseProperty.values()) {
+            String value = catalog.withoutArchive().property(property);
+            if (value != null) {
+                script.statements.add("SET DATABASE " + property.name() + " " + quoteLiteral(value));
+            }
+        }
+        return script.statements;
+    }
+
+    /** Sets the statement that creates an object. It follows those of the objects that the object depends on. */
+    void create(SchemaObject object, String statement) {
+        creates.put(object.id(), statement);
+    }
+
+    void add(Section section, String statement) {
+        sections.computeIfAbsent(section, unused -> new ArrayList<>()).add(statement);
+    }
+
+    /** Returns whether an expression uses a relation or sequence, which may depend on the expression's object. */
+    static boolean mayCloseCycle(StoredSql sql) {
+        return sql.uses().stream().anyMatch(used -> used.kind().hasRows() || used.kind() == ObjectKind.SEQUENCE);
+    }
+
+    /** Adds a part once all objects exist. */
+    void defer(ObjectAddress part, String statement) {
+        separate.add(part);
+        add(Section.DEFERRED, statement);
+    }
+
+    /** Returns the CHECK clauses for the CREATE statement of an object, and defers the other checks. */
+    List<String> inlineChecks(SchemaObject object, List<CheckDef> checks) {
+        List<String> inline = new ArrayList<>();
+        for (CheckDef check : checks) {
+            String clause = DdlGenerator.constraint(check.name()) + "CHECK (" + check.sql() + ")";
+            if (check.validated() && !mayCloseCycle(check.condition())) {
+                inline.add(clause);
+            } else {
+                defer(ObjectAddress.of(ObjectKind.CONSTRAINT, object.id(), check.id()),
+                        "ALTER " + object.kind() + " " + DdlGenerator.name(object) + " ADD " + clause + (check.validated() ? "" : " NOT VALID"));
+            }
+        }
+        return inline;
+    }
+
+    /** Adds an index or foreign key after the rows. The order of creation lets each key find the same indexes again. */
+    void addKey(ObjectAddress part, boolean active, String statement) {
+        separate.add(part);
+        (active ? activeKeys : buildingKeys).put(part.part(), statement);
+    }
+
+    private void addContent(Section... included) {
+        Set<SchemaObject> visited = new HashSet<>();
+        objects.stream().filter(object -> creates.containsKey(object.id())).forEach(object -> addCreate(object, visited));
+        Stream.of(included).forEach(this::addSection);
+        statements.addAll(activeKeys.values());
+        statements.addAll(buildingKeys.values());
+    }
+
+    private void addSection(Section section) {
+        statements.addAll(sections.getOrDefault(section, List.of()));
+    }
+
+    /** Adds an object after its dependencies. An internal object is created by the object that it belongs to. */
+    private void addCreate(SchemaObject object, Set<SchemaObject> visited) {
+        if (objects.contains(object) && visited.add(object)) {
+            sorted(catalog.dependenciesOf(object).stream()
+                            .filter(edge -> edge.type() != Dependency.Type.AUTOMATIC && !separate.contains(edge.dependent()))
+                            .flatMap(edge -> Stream.ofNullable(catalog.object(edge.referenced().id()))).distinct())
+                    .forEach(referenced -> addCreate(referenced, visited));
+            Stream.ofNullable(creates.get(object.id())).forEach(statements::add);
+        }
+    }
+
+    private void addComments(boolean onSchemas) {
+        List<String> comments = new ArrayList<>();
+        catalog.comments().forEach((address, text) -> {
+            if (address.kind() == ObjectKind.SCHEMA ? onSchemas : objects.contains(catalog.object(address.id()))) {
+                comments.add("COMMENT ON " + address.kind() + " " + ddl.address(address) + " IS " + quoteLiteral(text));
+            }
+        });
+        comments.stream().sorted().forEach(statements::add);
+    }
+
+    private void addPublication(PublicationDef publication) {
+        String create = ddl.createPublication(publication);
+        if (publication.paused()) {
+            // Without the transaction, the publication would run once before it is paused.
+            statements.addAll(
+                    List.of("BEGIN", create, "ALTER PUBLICATION " + quote(publication.name()) + " PAUSE", "COMMIT"));
+        } else {
+            statements.add(create);
+        }
+    }
+}

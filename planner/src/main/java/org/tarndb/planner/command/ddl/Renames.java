@@ -1,0 +1,73 @@
+package org.tarndb.planner.command.ddl;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
+
+/** The renaming of objects and columns. Stored SQL refers to them by name, so their users are rewritten. */
+record Renames(DdlContext ddl) {
+    /** Locks the objects that have a normal dependency on an object, and returns their newest definitions. */
+    List<SchemaObject> lockUsersOf(SchemaObject object) {
+        List<SchemaObject> users = new ArrayList<>(ddl.catalog().usersOf(ObjectAddress.of(object)));
+        // An identity column names its sequence, but the dependency points the other way.
+        Stream.ofNullable(ddl.catalog().ownerOf(ObjectAddress.of(object))).map(ddl.catalog()::containerOf).forEach(users::add);
+        users.forEach(ddl.schema()::lock);
+        return users.stream().distinct().map(ddl::current).toList();
+    }
+
+    /** Renames an object or moves it, with its sequences, to another schema. */
+    void rename(SchemaObject object, ObjectName name) {
+        ddl.schema().lock(object);
+        SqlRewriter rewriter = ObjectReferences.renaming(object, name, ddl.catalog());
+        List<SchemaObject> users = lockUsersOf(object);
+        ObjectHandler.of(object).rename(ddl, object, name);
+        users.forEach(user -> ObjectHandler.of(user).rewrite(ddl, ddl.current(user), rewriter));
+        updateViews(object);
+        for (SequenceDef sequence : ddl.catalog().sequencesOf(object)) {
+            if (!sequence.name().schema().equals(name.schema())) {
+                rename(sequence, new ObjectName(name.schema(), sequence.name().name()));
+            }
+        }
+    }
+
+    /** Renames a column of a locked table or view. */
+    void renameColumn(SchemaObject relation, int ordinal, String newName) {
+        ColumnDef column = relation.columns().get(ordinal);
+        viewsUsing(ObjectAddress.column(relation, ordinal)).forEach(view -> RelationChange.rejectFieldSelection(view, column.name()));
+        if (relation instanceof ViewDef view) {
+            List<ColumnDef> columns = new ArrayList<>(view.columns());
+            columns.set(ordinal, column.withName(newName));
+            ddl.schema().replaceObject(view.withColumns(columns));
+        } else {
+            StoredExpressions.rewrite(ddl.schema(), (TableDef) relation, ordinal, column.withName(newName), new SqlRewriter() {
+                @Override
+                public QualifiedName column(QualifiedName name) {
+                    return name.last().text().equals(column.name()) ? QualifiedName.of(Identifiers.of(newName)) : name;
+                }
+            });
+        }
+        updateViews(relation);
+    }
+
+    /** Rewrites the views on a relation so that they keep their meaning after its name or columns have changed. */
+    void updateViews(SchemaObject before) {
+        for (ViewDef view : viewsUsing(ObjectAddress.of(before))) {
+            ddl.schema().lock(view);
+            new ViewHandler().rewrite(ddl, view, new RelationChange(before, ddl.current(before), view.sql()));
+        }
+    }
+
+    private List<ViewDef> viewsUsing(ObjectAddress address) {
+        return ddl.catalog().usersOf(address).stream().filter(ViewDef.class::isInstance).map(ViewDef.class::cast).toList();
+    }
+}

@@ -1,0 +1,41 @@
+package org.tarndb.planner.command.ddl;
+
+import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
+
+import java.util.function.Function;
+import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.version.SequencePosition;
+
+/** The handler of sequences. */
+final class SequenceHandler implements ObjectHandler<SequenceDef> {
+    @Override
+    public void rename(DdlContext ddl, SequenceDef sequence, ObjectName name) {
+        ddl.schema().replaceObject(sequence.withName(name));
+    }
+
+    @Override
+    public void rewrite(DdlContext ddl, SequenceDef sequence, SqlRewriter rewriter) {}
+
+    @Override
+    public void rewriteBound(DdlContext ddl, SequenceDef sequence, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {}
+
+    @Override
+    public void dump(SequenceDef sequence, DdlScript script) {
+        String name = DdlGenerator.name(sequence);
+        if (!sequence.isIdentityIn(script.catalog)) {
+            script.create(sequence, "CREATE SEQUENCE " + name + " AS " + sequence.options().type() + DdlGenerator.sequenceOptions(sequence.options()));
+            if (sequence.owner() != null) {
+                script.add(DdlScript.Section.OWNED_BY, "ALTER SEQUENCE " + name + " OWNED BY " + script.ddl.address(sequence.owner()));
+            }
+        }
+        if (script.sequences != null) {
+            // The position is read after the read snapshot was taken, so it covers every value in the rows.
+            SequencePosition position = script.sequences.position(sequence);
+            script.add(DdlScript.Section.POSITIONS, "SELECT setval(" + quoteLiteral(name) + ", " + position.value() + ", " + position.called() + ")");
+        }
+    }
+}

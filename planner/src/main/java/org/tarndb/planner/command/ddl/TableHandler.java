@@ -1,0 +1,66 @@
+package org.tarndb.planner.command.ddl;
+
+import static org.tarndb.parser.Identifiers.quote;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.ddl.TableAlteration;
+
+/** The handler of tables. */
+final class TableHandler implements ObjectHandler<TableDef> {
+    @Override
+    public void rename(DdlContext ddl, TableDef table, ObjectName name) {
+        ddl.schema().alterTable(table, new TableAlteration.Rename(name));
+    }
+
+    @Override
+    public void rewrite(DdlContext ddl, TableDef table, SqlRewriter rewriter) {
+        StoredExpressions.rewrite(ddl.schema(), table, 0, table.columns().get(0), rewriter);
+    }
+
+    @Override
+    public void rewriteBound(DdlContext ddl, TableDef table, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
+        StoredExpressions.rewriteBound(ddl, table, planner.context().names().catalog(), (coercer, expression, column) -> rewriters.apply(coercer));
+    }
+
+    @Override
+    public void dump(TableDef table, DdlScript script) {
+        String name = DdlGenerator.name(table);
+        List<ColumnDef> columns = new ArrayList<>();
+        for (ColumnDef column : table.columns()) {
+            StoredSql value = column.generation() == ColumnDef.Generation.NONE ? column.expression() : null;
+            if (value != null && DdlScript.mayCloseCycle(value)) {
+                script.defer(ObjectAddress.column(table, column.name()).as(ObjectKind.DEFAULT), "ALTER TABLE " + name + " ALTER " + quote(column.name()) + " SET" + DdlGenerator.defaultClause(value.text()));
+                columns.add(column.withDefault(null));
+            } else {
+                columns.add(column);
+            }
+        }
+        script.create(table, script.ddl.createTable(table, columns, script.inlineChecks(table, table.checks())));
+        if (!table.options().isEmpty()) {
+            script.add(DdlScript.Section.OPTIONS, "ALTER TABLE " + name + DdlGenerator.options(" SET ", table.options()));
+        }
+        List<ColumnDef> stored = columns.stream().filter(column -> !column.isGenerated()).toList();
+        script.add(DdlScript.Section.ROWS, "COPY " + name + (stored.isEmpty() ? "" : " " + DdlGenerator.columnNames(stored.stream())) + " FROM stdin");
+        for (IndexDef index : table.indexes()) {
+            if (!index.isReplacement() && !index.isOwnedByForeignKey()) {
+                script.addKey(ObjectAddress.index(index), index.isActive(), DdlGenerator.createIndex(table, index));
+            }
+        }
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            script.addKey(ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), key.id()), key.isActive(), script.ddl.addForeignKey(table, key));
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package org.tarndb.storage.catalog;
+
+/** An edge of the catalog's dependency graph, which corresponds to a row of PostgreSQL's {@code pg_depend}. */
+public record Dependency(ObjectAddress dependent, ObjectAddress referenced, Type type) {
+    /** The effect of dropping the referenced object. */
+    public enum Type {
+        /** The dependent object is dropped too, which requires CASCADE. */
+        NORMAL,
+        /** The dependent object is dropped too, even without CASCADE. */
+        AUTOMATIC,
+        /** Like {@link #AUTOMATIC}, but the dependent object cannot be dropped by itself. */
+        INTERNAL
+    }
+}

@@ -1,0 +1,92 @@
+package org.tarndb.storage.catalog;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts, names and dependencies of one schema object. The object {@linkplain SchemaObject#outline declares} them
+ * whenever the catalog receives a new definition.
+ */
+final class Outline {
+    record Name(Namespace namespace, ObjectName name) {}
+
+    final SchemaObject object;
+    /** The names of the object and of all its parts. */
+    final Map<ObjectAddress, String> parts = new LinkedHashMap<>();
+
+    final Map<Name, ObjectAddress> names = new HashMap<>();
+    /** The dependencies of the object and its parts, by referenced object. */
+    final Map<ObjectAddress, List<Dependency>> dependencies = new LinkedHashMap<>();
+    /** The targets of the internal dependencies, by dependent object. */
+    final Map<ObjectAddress, ObjectAddress> owners = new HashMap<>();
+
+    /** Starts with the object, its schema and its columns. */
+    Outline(SchemaObject object) {
+        this.object = object;
+        ObjectAddress address = add(object.kind(), 0, object.name().name(), object.namespace());
+        depend(address, Dependency.Type.NORMAL, List.of(ObjectAddress.schema(object.name().schema())));
+        for (int i = 0; i < object.columns().size(); i++) {
+            ColumnDef definition = object.columns().get(i);
+            ObjectAddress column = add(ObjectKind.COLUMN, object.columnNumber(i), definition.name(), null);
+            depend(column, Dependency.Type.NORMAL, TypeDef.addressesOf(definition.type()));
+            if (definition.expression() != null && !definition.isIdentity()) {
+                ObjectAddress value = add(ObjectKind.DEFAULT, column.part(), definition.name(), null);
+                depend(value, definition.isGenerated() ? Dependency.Type.INTERNAL : Dependency.Type.AUTOMATIC, List.of(column));
+                depend(value, Dependency.Type.NORMAL, definition.expression().uses());
+            }
+        }
+    }
+
+    /** Declares a part and returns its address. Without a namespace, the part cannot be looked up by name. */
+    ObjectAddress add(ObjectKind kind, long part, String name, @Nullable Namespace namespace) {
+        ObjectAddress address = ObjectAddress.of(kind, object.id(), part);
+        parts.put(address, name);
+        if (namespace != null) {
+            names.put(new Name(namespace, new ObjectName(object.name().schema(), name)), address);
+        }
+        return address;
+    }
+
+    void depend(ObjectAddress dependent, Dependency.Type type, List<ObjectAddress> addresses) {
+        for (ObjectAddress address : addresses) {
+            ObjectAddress referenced = address.kind() == ObjectKind.COLUMN && address.id() == 0
+                    ? ObjectAddress.of(ObjectKind.COLUMN, object.id(), address.part())
+                    : address;
+            dependencies.computeIfAbsent(referenced, unused -> new ArrayList<>(1)).add(new Dependency(dependent, referenced, type));
+            if (type == Dependency.Type.INTERNAL) {
+                owners.put(dependent, referenced);
+            }
+        }
+    }
+
+    /** Declares a check constraint, which is dropped with any column that it reads. */
+    void addCheck(CheckDef check) {
+        ObjectAddress address = add(ObjectKind.CONSTRAINT, check.id(), check.name(), Namespace.CONSTRAINT);
+        List<ObjectAddress> columns = select(check.condition().uses(), true);
+        depend(address, Dependency.Type.AUTOMATIC, columns.isEmpty() ? List.of(ObjectAddress.of(object)) : columns);
+        depend(address, Dependency.Type.NORMAL, check.condition().uses());
+    }
+
+    /** Declares an index, and its constraint if it implements a primary key or a unique constraint. */
+    void addIndex(IndexDef index) {
+        ObjectAddress address = add(ObjectKind.INDEX, index.id(), index.name(), index.isOwnedByForeignKey() ? null : Namespace.RELATION);
+        List<ObjectAddress> columns = object.columnAddresses(index.shape().ordinals());
+        if (index.isUniqueConstraint()) {
+            ObjectAddress constraint = add(ObjectKind.CONSTRAINT, index.id(), index.name(), Namespace.CONSTRAINT);
+            depend(constraint, Dependency.Type.AUTOMATIC, columns);
+            depend(address, Dependency.Type.INTERNAL, List.of(constraint));
+        } else if (!index.isOwnedByForeignKey()) {
+            depend(address, Dependency.Type.AUTOMATIC, columns.isEmpty() ? List.of(ObjectAddress.of(object)) : columns);
+            depend(address, Dependency.Type.AUTOMATIC, select(index.shape().uses(), true));
+            depend(address, Dependency.Type.NORMAL, select(index.shape().uses(), false));
+        }
+    }
+
+    private static List<ObjectAddress> select(List<ObjectAddress> addresses, boolean columns) {
+        return addresses.stream().filter(address -> (address.kind() == ObjectKind.COLUMN) == columns).toList();
+    }
+}

@@ -1,0 +1,244 @@
+package org.tarndb.txn.schema;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ForeignKeyState;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.Namespace;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.txn.constraint.ForeignKeyEnforcer;
+import org.tarndb.txn.constraint.ReferencedKey;
+import org.tarndb.txn.constraint.SupportingIndex;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.ddl.ForeignKeySpec;
+import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.ddl.TableAlteration;
+import org.tarndb.txn.ddl.TableChange;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.RowCheck;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.VersionReadView;
+
+/** The operations of a running statement on constraints. See {@link SchemaEditor} for the locking rules and errors. */
+public final class ConstraintEditor {
+    private final TransactionState transaction;
+    private final RunningStatement statement;
+    private final SchemaEditor schema;
+
+    ConstraintEditor(RunningStatement statement, SchemaEditor schema) {
+        this.transaction = statement.transaction();
+        this.statement = statement;
+        this.schema = schema;
+    }
+
+    /** Adds and validates a CHECK constraint, blocking writers. Throws CHECK_VIOLATION or DUPLICATE_OBJECT. */
+    public void addCheck(TableDef planned, CheckDef check) {
+        schema.lockToScan(planned);
+        TableDef table = statement.currentTable(planned);
+        reserveConstraintName(table, check.name());
+        statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check.withId(schema.nextId())));
+        TableDef checked = statement.currentTable(table);
+        RowCheck condition = transaction.evaluator().checkOf(checked);
+        RowCursor rows = new VersionReadView(
+                        statement.tip(),
+                        statement.catalog(),
+                        transaction.changes().writeSet(),
+                        transaction.writeSetIndexes())
+                .table(checked)
+                .scan(KeyRange.all(), false);
+        while (rows.next()) {
+            statement.throwIfCancelled();
+            condition.check(rows.key(), rows.row());
+        }
+    }
+
+    /** Adds a UNIQUE constraint, blocking writers. Throws UNIQUE_VIOLATION, DUPLICATE_TABLE or DUPLICATE_OBJECT. */
+    public void addUnique(TableDef planned, IndexSpec spec) {
+        schema.lockToScan(planned);
+        schema.reserveName(new ObjectName(planned.name().schema(), spec.name()));
+        reserveConstraintName(planned, spec.name());
+        schema.indexes().createIndex(planned, spec);
+    }
+
+    /**
+     * Adds and validates a foreign key, blocking writers of both tables. Creates an index on the referencing columns if
+     * there is none.
+     *
+     * @throws TarnException FOREIGN_KEY_VIOLATION, DUPLICATE_OBJECT, UNDEFINED_TABLE, UNDEFINED_COLUMN or
+     *     INVALID_FOREIGN_KEY
+     */
+    public void addForeignKey(TableDef planned, ForeignKeySpec spec) {
+        schema.lockToScan(planned);
+        TableDef table = statement.currentTable(planned);
+        reserveConstraintName(table, spec.name());
+        ReferencedKey referenced = ReferencedKey.find(statement.catalog(), table, spec);
+        if (referenced.table().id() != table.id()) {
+            schema.lockToScan(referenced.table());
+            statement.requireUnaltered(referenced.table());
+            referenced = ReferencedKey.find(statement.catalog(), table, spec);
+        }
+        long supportingIndex = supportingIndex(table, spec.name(), referenced.columns());
+        ForeignKeyDef key = new ForeignKeyDef(
+                schema.nextId(),
+                spec.name(),
+                referenced.columns(),
+                referenced.table().id(),
+                referenced.indexId(),
+                spec.onDelete(),
+                spec.onUpdate(),
+                spec.deferrable(),
+                spec.initiallyDeferred(),
+                supportingIndex);
+        addAndValidate(table, key);
+    }
+
+    void addAndValidate(TableDef table, ForeignKeyDef key) {
+        statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key));
+        ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
+    }
+
+    /**
+     * Sets whether a check constraint or foreign key is reported as validated. Its rows were checked when it was added.
+     *
+     * @throws TarnException WRONG_OBJECT_TYPE for another constraint, or OBJECT_IN_USE during an online build
+     */
+    public void setValidated(TableDef planned, String name, boolean validated) {
+        statement.lock(LockKey.table(planned.id()), LockMode.SHARE_UPDATE_EXCLUSIVE);
+        TableDef table = statement.currentTable(planned);
+        for (CheckDef check : table.checks()) {
+            if (check.name().equals(name)) {
+                statement.changeCatalog(
+                        new CatalogChange.AddCheck(table.id(), check.withValidated(validated)));
+                return;
+            }
+        }
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (key.name().equals(name)) {
+                requireNotBeingBuilt(key);
+                statement.changeCatalog(new CatalogChange.AddForeignKey(
+                        table.id(), key.withState(validated ? ForeignKeyState.ACTIVE : ForeignKeyState.NOT_VALID)));
+                return;
+            }
+        }
+        throw new TarnException(
+                ErrorCode.WRONG_OBJECT_TYPE, "constraint \"" + name + "\" is not a foreign key or check constraint");
+    }
+
+    private static void requireNotBeingBuilt(ForeignKeyDef key) {
+        if (!key.isActive()) {
+            throw new TarnException(ErrorCode.OBJECT_IN_USE, "foreign key \"" + key.name() + "\" is being built")
+                    .withHint("Wait for the build to finish, or cancel it.");
+        }
+    }
+
+    /** Returns the ID of an index that starts with the columns, creating one if necessary. */
+    private long supportingIndex(TableDef table, String name, List<Integer> columns) {
+        OptionalLong found = SupportingIndex.find(table, columns);
+        return found.isPresent()
+                ? found.getAsLong()
+                : schema.indexes().createIndex(table, SupportingIndex.spec(name, columns)).id();
+    }
+
+    /** Renames a constraint and its index. Throws UNDEFINED_OBJECT or DUPLICATE_OBJECT. */
+    public void renameConstraint(TableDef planned, String name, String newName) {
+        schema.lockAltered(planned);
+        TableDef table = statement.currentTable(planned);
+        ObjectName qualified = new ObjectName(table.name().schema(), name);
+        IndexDef index = indexOf(table, name);
+        if (index == null && !table.hasConstraint(name)) {
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_OBJECT,
+                    "constraint \"" + name + "\" of table \"" + table.name() + "\" does not exist");
+        }
+        if (index == null ? table.primaryKeyName().equals(name) : index.unique()) {
+            schema.reserveName(new ObjectName(qualified.schema(), newName));
+        }
+        lockConstraintNames(table, qualified, newName);
+        if (index != null) {
+            schema.indexes().renameIndex(index, qualified, newName);
+        }
+        if (index == null || !index.unique()) {
+            schema.changeTable(table.id(), new TableChange.RenameConstraint(name, newName));
+        }
+    }
+
+    /** Returns the index that belongs to the named constraint, or null. */
+    private static @Nullable IndexDef indexOf(TableDef table, String name) {
+        for (IndexDef index : table.indexes()) {
+            if (index.constraint() && !index.isReplacement() && index.name().equals(name)) {
+                return index;
+            }
+        }
+        return null;
+    }
+
+    void lockConstraintNames(TableDef table, ObjectName name, String newName) {
+        statement.lock(CatalogLocks.ofConstraint(name), LockMode.EXCLUSIVE);
+        reserveConstraintName(table, newName);
+    }
+
+    void reserveConstraintName(TableDef table, String name) {
+        statement.lock(CatalogLocks.ofConstraint(new ObjectName(table.name().schema(), name)), LockMode.EXCLUSIVE);
+        Predicate<Catalog> isFree = catalog -> catalog.findPart(table.id(), Namespace.CONSTRAINT, name) == null;
+        if (!isFree.test(statement.catalog(isFree))) {
+            throw new TarnException(
+                    ErrorCode.DUPLICATE_OBJECT,
+                    "constraint \"" + name + "\" of " + table.describe() + " already exists");
+        }
+    }
+
+    /** Blocks the writers on both sides of a foreign key. Throws OBJECT_IN_USE if it is being added online. */
+    void lockBothTables(ForeignKeyReference reference) {
+        ForeignKeyDef key = reference.key();
+        requireNotBeingBuilt(key);
+        statement.lock(LockKey.table(key.referencedTableId()), LockMode.SHARE_ROW_EXCLUSIVE);
+        schema.lockToScan(reference.table());
+        if (!key.equals(statement.currentTable(reference.table()).foreignKey(key.id()))) {
+            throw statement.concurrentAlteration(reference.table());
+        }
+    }
+
+    /** Removes a constraint of a locked table together with its index. Its other dependents have been dropped. */
+    void remove(TableDef table, long id, String name) {
+        ForeignKeyDef key = table.foreignKey(id);
+        IndexDef index = table.index(key == null ? id : key.supportingIndexId());
+        if (key != null) {
+            statement.changeCatalog(new CatalogChange.DropForeignKey(table.id(), id));
+            if (index != null && index.isOwnedByForeignKey()) {
+                statement.changeCatalog(new CatalogChange.DropIndex(index));
+            }
+        } else if (index != null) {
+            schema.indexes().remove(table, index);
+        } else if (id == ForeignKeyDef.PRIMARY_KEY) {
+            replaceSupportingIndex(table, id);
+            schema.alterTable(statement.currentTable(table), new TableAlteration.ChangePrimaryKey(List.of(), name));
+        } else {
+            statement.changeCatalog(new CatalogChange.DropCheck(table.id(), name));
+        }
+    }
+
+    /** Builds another index for each foreign key that uses an index to find its rows. */
+    void replaceSupportingIndex(TableDef table, long indexId) {
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (key.supportingIndexId() == indexId) {
+                lockBothTables(new ForeignKeyReference(table, key));
+                IndexDef index = schema.indexes().createIndex(statement.currentTable(table), SupportingIndex.spec(key.name(), key.columns()));
+                statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key.withSupportingIndex(index.id())));
+            }
+        }
+    }
+}

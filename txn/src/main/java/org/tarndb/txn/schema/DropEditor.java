@@ -1,0 +1,112 @@
+package org.tarndb.txn.schema;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DropSet;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.RunningStatement;
+
+/**
+ * The removal of objects together with their dependents.
+ *
+ * <p>A statement that adds a dependency locks the referenced object. The dependents of an object that is locked here
+ * are therefore all in the newest catalog.
+ */
+record DropEditor(RunningStatement statement, SchemaEditor schema) {
+    DropSet drop(Collection<ObjectAddress> targets, boolean cascade) {
+        DropSet set = lockAll(targets, cascade);
+        set.addresses().stream()
+                .filter(address -> !address.kind().isPart() || set.catalog().ownerOf(address) == null)
+                .sorted(Comparator.comparingInt(address -> phase(address, set.catalog())))
+                .forEach(this::remove);
+        return set;
+    }
+
+    /** Locks the targets and their dependents, until locking reveals no further ones. */
+    private DropSet lockAll(Collection<ObjectAddress> targets, boolean cascade) {
+        Set<ObjectAddress> locked = new HashSet<>();
+        List<ObjectAddress> pending = List.copyOf(targets);
+        DropSet set;
+        do {
+            pending.forEach(this::lock);
+            locked.addAll(pending);
+            set = new DropSet(statement.catalog(), targets);
+            if (!cascade && set.needsCascade()) {
+                throw set.restrictError();
+            }
+            pending = set.addresses().stream().filter(address -> !locked.contains(address)).toList();
+        } while (!pending.isEmpty());
+        return set;
+    }
+
+    private void lock(ObjectAddress address) {
+        SchemaObject object = statement.catalog().object(address.id());
+        if (address.kind() == ObjectKind.SCHEMA) {
+            if (!schema.lockSchema(address.name()).isEmpty()) {
+                statement.awaitDecided(statement.tip()); // The commit that created an object may still roll back.
+            }
+        } else if (address.kind() == ObjectKind.PUBLISHED_TABLE) {
+            statement.lock(CatalogLocks.ofPublication(address.name()), LockMode.EXCLUSIVE);
+        } else if (object != null && !address.kind().isPart()) {
+            schema.lock(object);
+            statement.lock(CatalogLocks.ofName(object.name()), LockMode.EXCLUSIVE);
+        } else if (object != null && address.kind() == ObjectKind.INDEX) {
+            statement.lock(LockKey.table(object.id()), LockMode.ROW_EXCLUSIVE);
+            String name = statement.catalog().nameOf(address);
+            if (name != null) {
+                statement.lock(CatalogLocks.ofName(new ObjectName(object.name().schema(), name)), LockMode.EXCLUSIVE);
+            }
+        } else if (object != null) {
+            schema.lockAltered(object);
+        }
+    }
+
+    /**
+     * Returns the position of an object in the order of removal. Foreign keys precede the indexes that they use. The
+     * primary key comes late, because its removal rewrites the table and the remaining indexes.
+     */
+    private static int phase(ObjectAddress address, Catalog catalog) {
+        TableDef table = catalog.table(address.id());
+        return switch (address.kind()) {
+            case PUBLISHED_TABLE -> 0;
+            case TABLE, VIEW, SEQUENCE, TYPE -> 1;
+            case CONSTRAINT -> table != null && table.foreignKey(address.part()) != null ? 2 : address.part() == ForeignKeyDef.PRIMARY_KEY ? 4 : 3;
+            case INDEX, DEFAULT -> 3;
+            case COLUMN, SCHEMA, DATABASE -> 5;
+        };
+    }
+
+    private void remove(ObjectAddress address) {
+        Catalog catalog = statement.catalog();
+        Runnable removal = switch (address.kind()) {
+            case DATABASE -> throw new IllegalArgumentException("cannot drop the database");
+            case SCHEMA -> () -> statement.changeCatalog(new CatalogChange.DropSchema(address.name()));
+            case TABLE, VIEW, SEQUENCE, TYPE -> () -> statement.changeCatalog(CatalogChange.drop(catalog.containerOf(address)));
+            case PUBLISHED_TABLE -> () -> schema.publications().removeTable(address.name(), table(address.part()));
+            case INDEX -> () -> schema.indexes().remove(table(address.id()), requireNonNull(table(address.id()).index(address.part())));
+            case CONSTRAINT -> () -> schema.constraints().remove(table(address.id()), address.part(), requireNonNull(catalog.nameOf(address)));
+            case DEFAULT -> () -> new TableEditor(statement, schema).removeDefault(table(address.id()), address.part());
+            case COLUMN -> () -> new TableEditor(statement, schema).removeColumn(table(address.id()), address.part());
+        };
+        removal.run();
+    }
+
+    private TableDef table(long id) {
+        return requireNonNull(statement.catalog().table(id));
+    }
+}

@@ -1,0 +1,163 @@
+package org.tarndb.txn.schema;
+
+import java.util.Comparator;
+import java.util.Objects;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexOption;
+import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.ddl.TableChange;
+import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
+
+/** The operations of a running statement on indexes. See {@link SchemaEditor} for the locking rules and errors. */
+public final class IndexEditor {
+    private final TransactionState transaction;
+    private final RunningStatement statement;
+    private final SchemaEditor schema;
+
+    IndexEditor(RunningStatement statement, SchemaEditor schema) {
+        this.transaction = statement.transaction();
+        this.statement = statement;
+        this.schema = schema;
+    }
+
+    /** Builds an index within the transaction, blocking writers. Throws UNIQUE_VIOLATION or DUPLICATE_TABLE. */
+    public IndexDef createIndex(TableDef planned, IndexSpec spec) {
+        ObjectName name = new ObjectName(planned.name().schema(), spec.name());
+        schema.lockToScan(planned);
+        DatabaseVersion tip = statement.tip();
+        TableDef table = statement.requireUnaltered(planned);
+        IndexDef index = newIndex(table.id(), spec);
+        if (!index.isOwnedByForeignKey()) {
+            schema.reserveName(name);
+        }
+        CatalogChange.CreateIndex create = new CatalogChange.CreateIndex(index);
+        IndexEntries entries = tableAfter(create, index.tableId()).entries(index);
+        transaction.setChanges(new BlockingIndexBuild(statement, tip, table, sortBytes(spec))
+                .build(create, entries, IndexLoader::duplicateError));
+        return index;
+    }
+
+    IndexDef newIndex(long tableId, IndexSpec spec) {
+        return new IndexDef(
+                schema.nextId(),
+                spec.name(),
+                tableId,
+                spec.shape(),
+                spec.constraint(),
+                IndexState.ACTIVE);
+    }
+
+    private static long sortBytes(IndexSpec spec) {
+        String requested = spec.options().get(IndexOption.MEMORY.name());
+        return requested == null ? SortSpace.defaultBytes() : Long.parseLong(requested);
+    }
+
+    private TableDef tableAfter(CatalogChange change, long tableId) {
+        TableDef table = change.applyTo(statement.catalog()).table(tableId);
+        if (table == null) {
+            throw TarnException.internal("locked table is missing from the catalog");
+        }
+        return table;
+    }
+
+    /**
+     * Rebuilds an index within the transaction, blocking writers.
+     *
+     * @throws TarnException UNDEFINED_OBJECT, INDEX_CORRUPTED if the rows violate a unique index, or
+     *     OBJECT_NOT_IN_STATE if the index is being built
+     */
+    public void reindex(TableDef planned, String name) {
+        schema.lockToScan(planned);
+        DatabaseVersion tip = statement.tip();
+        TableDef table = statement.currentTable(planned);
+        IndexDef index = table.indexes().stream()
+                .filter(candidate -> candidate.name().equals(name))
+                .min(Comparator.comparing(IndexDef::isOwnedByForeignKey))
+                .orElseThrow(
+                        () -> new TarnException(ErrorCode.UNDEFINED_OBJECT, "index \"" + name + "\" does not exist"));
+        if (!index.isActive()) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_NOT_IN_STATE, "cannot reindex \"" + name + "\" while it is being built");
+        }
+        CatalogChange reindex = new CatalogChange.Reindex(table.id(), index.id());
+        transaction.setChanges(new BlockingIndexBuild(statement, tip, table, SortSpace.defaultBytes())
+                .build(reindex, table.entries(index), IndexLoader::corruptionError));
+    }
+
+    /**
+     * Renames an index and its UNIQUE constraint, if any. Does not block writers or an online build.
+     *
+     * @throws TarnException UNDEFINED_OBJECT, DUPLICATE_TABLE, DUPLICATE_OBJECT, or OBJECT_NOT_IN_STATE if the index
+     *     belongs to a foreign key
+     */
+    public void renameIndex(ObjectName name, String newName) {
+        IndexDef index = lockIndex(name, LockMode.SHARE_UPDATE_EXCLUSIVE);
+        if (index.isOwnedByForeignKey()) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "cannot rename index \"" + name + "\" because it belongs to a foreign key")
+                    .withHint("Use ALTER TABLE ... RENAME CONSTRAINT instead.");
+        }
+        if (index.constraint()) {
+            schema.constraints().lockConstraintNames(tableOf(index), name, newName);
+        }
+        renameIndex(index, name, newName);
+    }
+
+    void renameIndex(IndexDef index, ObjectName name, String newName) {
+        statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
+        if (!index.isOwnedByForeignKey()) {
+            schema.reserveName(new ObjectName(name.schema(), newName));
+        }
+        schema.changeTable(index.tableId(), new TableChange.RenameIndex(index.id(), newName));
+    }
+
+    private TableDef tableOf(IndexDef index) {
+        return Objects.requireNonNull(statement.catalog().table(index.tableId()));
+    }
+
+    /** Locks the table of an index and then the index's name, in the same order as other DDL. */
+    public IndexDef lockIndex(ObjectName name, LockMode tableMode) {
+        IndexDef index = statement.catalog().index(name);
+        long lockedTableId;
+        do {
+            lockedTableId = index == null ? 0 : index.tableId();
+            if (index != null) {
+                statement.lock(LockKey.table(lockedTableId), tableMode);
+            }
+            statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
+            index = requireIndex(name);
+        } while (index.tableId() != lockedTableId);
+        transaction.advanceReadVersion(statement.tip());
+        return index;
+    }
+
+    private IndexDef requireIndex(ObjectName name) {
+        IndexDef index =
+                statement.catalog(candidate -> candidate.index(name) != null).index(name);
+        if (index == null) {
+            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "index \"" + name + "\" does not exist");
+        }
+        return index;
+    }
+
+    /** Removes a locked index that no foreign key references. A running build ends when the transaction commits. */
+    void remove(TableDef table, IndexDef index) {
+        schema.constraints().replaceSupportingIndex(table, index.id());
+        statement.changeCatalog(new CatalogChange.DropIndex(index));
+    }
+}
