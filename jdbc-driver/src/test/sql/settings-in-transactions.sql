@@ -108,3 +108,8 @@ SHOW lock_timeout;
 --> 8s
 SET lock_timeout = '08';
 --> ERROR 22023
+
+BEGIN ISOLATION LEVEL READ UNCOMMITTED;
+SELECT current_setting('transaction_isolation');
+--> read uncommitted
+COMMIT;

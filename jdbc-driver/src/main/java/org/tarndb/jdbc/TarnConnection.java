@@ -315,15 +315,17 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, Tran
         return callLocked(() -> switch (Objects.requireNonNull(session.setting(ISOLATION_SETTING))) {
             case "serializable" -> TRANSACTION_SERIALIZABLE;
             case "repeatable read" -> TRANSACTION_REPEATABLE_READ;
+            case "read uncommitted" -> TRANSACTION_READ_UNCOMMITTED;
             default -> TRANSACTION_READ_COMMITTED;
         });
     }
 
-    /** Sets the isolation level. READ UNCOMMITTED is upgraded to READ COMMITTED. */
+    /** Sets the isolation level. READ UNCOMMITTED behaves like READ COMMITTED. */
     @Override
     public void setTransactionIsolation(int level) throws SQLException {
         String isolation = switch (level) {
-            case TRANSACTION_READ_UNCOMMITTED, TRANSACTION_READ_COMMITTED -> "READ COMMITTED";
+            case TRANSACTION_READ_UNCOMMITTED -> "READ UNCOMMITTED";
+            case TRANSACTION_READ_COMMITTED -> "READ COMMITTED";
             case TRANSACTION_REPEATABLE_READ -> "REPEATABLE READ";
             case TRANSACTION_SERIALIZABLE -> "SERIALIZABLE";
             default ->

@@ -17,6 +17,8 @@ import org.tarndb.txn.commit.LateForeignKeys;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementFrame;
@@ -312,6 +314,11 @@ public final class Transaction {
     private boolean hasDdlSince(TransactionState.Mark mark) {
         return state.changes().catalogChanges().size()
                 > mark.changes().catalogChanges().size();
+    }
+
+    /** Acquires a lock that is released at prepare, and returns false if that requires a wait or nothing is written. */
+    public boolean tryLock(LockKey key, LockMode mode) {
+        return active && writing && context.locks.tryAcquire(state.owner(), key, mode);
     }
 
     /** Records that the running statement has had an effect that a restart would repeat. */

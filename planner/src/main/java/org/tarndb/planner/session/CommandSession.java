@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes;
+import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
 import org.tarndb.planner.api.IndexBuildProgress;
 import org.tarndb.planner.exec.statement.BuildListener;
@@ -22,7 +23,6 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.indexbuild.BuildStatus;
-import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
@@ -158,7 +158,7 @@ final class CommandSession implements SessionControl {
     public void begin(TransactionModes modes) {
         session.executor().requireNotNested();
         session.requireAccessMode(modes.readOnly());
-        session.transaction().begin(isolation(modes), modes.readOnly());
+        session.transaction().begin(modes.isolation(), modes.readOnly());
         setNextDurability(modes);
     }
 
@@ -201,7 +201,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void setNextModes(TransactionModes modes) {
-        session.setTransactionModes(isolation(modes), modes.readOnly());
+        session.setTransactionModes(modes.isolation(), modes.readOnly());
         setNextDurability(modes);
     }
 
@@ -214,7 +214,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void setSessionModes(TransactionModes modes) {
-        IsolationLevel isolation = isolation(modes);
+        IsolationLevel isolation = modes.isolation();
         if (isolation != null) {
             setVariable("default_transaction_isolation", isolation.name(), false);
         }
@@ -227,19 +227,6 @@ final class CommandSession implements SessionControl {
         if (durability != null) {
             session.transaction().setSessionDurability(Durability.valueOf(durability.name()));
         }
-    }
-
-    /** Returns the weakest supported level that satisfies the requested one, or null if none was requested. */
-    private static @Nullable IsolationLevel isolation(TransactionModes modes) {
-        TransactionModes.IsolationLevel requested = modes.isolation();
-        if (requested == null) {
-            return null;
-        }
-        return switch (requested) {
-            case READ_UNCOMMITTED, READ_COMMITTED -> IsolationLevel.READ_COMMITTED;
-            case REPEATABLE_READ -> IsolationLevel.REPEATABLE_READ;
-            case SERIALIZABLE -> IsolationLevel.SERIALIZABLE;
-        };
     }
 
     @Override

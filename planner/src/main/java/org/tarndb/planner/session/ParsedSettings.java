@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.ServerSettings;
@@ -22,7 +23,6 @@ import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.ClusterOptions;
-import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * The validated, typed form of {@link ConnectionSettings}.

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.SearchPath;
@@ -32,7 +33,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.type.TimeZones;
-import org.tarndb.txn.isolation.IsolationLevel;
 
 /** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
 final class SessionSettings {
@@ -403,7 +403,7 @@ final class SessionSettings {
     }
 
     private static IsolationLevel parseIsolation(String text) {
-        return parse("transaction_isolation", text.replaceAll("(?i)uncommitted", "committed"), IsolationLevel.values());
+        return parse("transaction_isolation", text, IsolationLevel.values());
     }
 
     private static boolean isTransactionMode(String name) {

@@ -1,5 +1,9 @@
 package org.tarndb.planner.session;
 
+import static org.tarndb.txn.isolation.IsolationLevel.READ_COMMITTED;
+import static org.tarndb.txn.isolation.IsolationLevel.REPEATABLE_READ;
+import static org.tarndb.txn.isolation.IsolationLevel.SERIALIZABLE;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,6 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
+import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
@@ -24,7 +29,6 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.Transaction;
-import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
@@ -64,6 +68,8 @@ final class SessionTransaction {
     private @Nullable Durability nextDurability;
 
     private @Nullable Transaction open;
+    /** The level that was requested for {@link #open}, which runs READ UNCOMMITTED as READ COMMITTED. */
+    private IsolationLevel openIsolation = IsolationLevel.READ_COMMITTED;
     /** The transaction of the auto-commit statement that is currently running, if it writes. */
     private @Nullable Transaction implicit;
     /** The transaction that holds the read snapshot of an auto-commit query, in case it runs nested statements. */
@@ -102,8 +108,7 @@ final class SessionTransaction {
 
     /** Brings a cluster node up to date, unless the next statement would read an existing snapshot or accepts stale data. */
     void awaitCurrent(Cancellation cancellation) {
-        if (consistency == ReadConsistency.LINEARIZABLE
-                && (open == null || open.isolation() == IsolationLevel.READ_COMMITTED)) {
+        if (consistency == ReadConsistency.LINEARIZABLE && (open == null || !usesSnapshot())) {
             database.awaitCurrent(cancellation);
         }
     }
@@ -207,9 +212,12 @@ final class SessionTransaction {
     /** Excludes DDL on a sequence until the transaction ends (rule S4). Returns false if it is no longer current. */
     boolean lockSequence(SequenceDef sequence, Cancellation cancellation) {
         int before = locks.transactionLockCount();
-        lock(sequence.id(), LockMode.ROW_EXCLUSIVE, lockWait(), cancellation);
-        if (locks.transactionLockCount() == before) {
-            return true;
+        // A lock of an auto-commit statement's own transaction is cheaper than a session's.
+        if (implicit == null || !implicit.tryLock(LockKey.table(sequence.id()), LockMode.ROW_EXCLUSIVE)) {
+            lock(sequence.id(), LockMode.ROW_EXCLUSIVE, lockWait(), cancellation);
+            if (locks.transactionLockCount() == before) {
+                return true;
+            }
         }
         boolean isCurrent = false;
         try {
@@ -282,8 +290,12 @@ final class SessionTransaction {
     }
 
     IsolationLevel isolation() {
-        Transaction transaction = open;
-        return transaction != null ? transaction.isolation() : nextIsolation != null ? nextIsolation : sessionIsolation;
+        return open != null ? openIsolation : nextIsolation != null ? nextIsolation : sessionIsolation;
+    }
+
+    /** Returns whether all statements of the transaction share one read snapshot. */
+    boolean usesSnapshot() {
+        return isolation() == IsolationLevel.REPEATABLE_READ || isolation() == IsolationLevel.SERIALIZABLE;
     }
 
     boolean readOnly() {
@@ -381,6 +393,7 @@ final class SessionTransaction {
         Transaction transaction = beginNew();
         reader = transaction;
         try {
+            transaction.register();
             return query.apply(transaction.queryView(cancellation));
         } finally {
             reader = null;
@@ -398,7 +411,7 @@ final class SessionTransaction {
     Transaction current() {
         Transaction transaction = open;
         if (transaction == null) {
-            if (isolation() != IsolationLevel.READ_COMMITTED) {
+            if (usesSnapshot()) {
                 awaitCurrent(Cancellation.never()); // Even a statement that reads no table can take the snapshot.
             }
             transaction = beginNew();
@@ -426,7 +439,15 @@ final class SessionTransaction {
 
     private Transaction beginNew() {
         requireNotFailed();
-        Transaction transaction = database.begin(isolation(), readOnly(), rowEvaluator);
+        openIsolation = isolation();
+        Transaction transaction = database.begin(
+                switch (openIsolation) {
+                    case READ_UNCOMMITTED, READ_COMMITTED -> READ_COMMITTED;
+                    case REPEATABLE_READ -> REPEATABLE_READ;
+                    case SERIALIZABLE -> SERIALIZABLE;
+                },
+                readOnly(),
+                rowEvaluator);
         locks.attach(transaction);
         transaction.setLockTimeoutNanos(lockTimeoutNanos);
         transaction.setDurability(durability());

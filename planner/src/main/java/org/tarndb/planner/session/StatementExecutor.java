@@ -36,7 +36,6 @@ import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.access.ExternalAccess;
-import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.statement.StackDepth;
 import org.tarndb.txn.view.ReadView;
 
@@ -369,7 +368,7 @@ final class StatementExecutor {
         if (view == null
                 && prepared.planned().executable() instanceof EagerQueryPlan
                 && transaction.commitsEachStatement()
-                && transaction.isolation() != IsolationLevel.READ_COMMITTED) {
+                && transaction.usesSnapshot()) {
             return transaction.withSnapshot(context.cancellation(), own -> query(prepared, own, context, mode, limit));
         }
         return query(

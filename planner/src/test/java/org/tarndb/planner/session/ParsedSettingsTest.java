@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.txn.DatabaseOptions;
-import org.tarndb.txn.isolation.IsolationLevel;
 
 class ParsedSettingsTest {
     private static ParsedSettings parse(String address) {

@@ -9,11 +9,11 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.isolation.IsolationLevel;
 
 /** Tests transaction control through SQL statements and through the session API. */
 class TransactionsTest {

@@ -21,8 +21,8 @@ public class ActiveTransaction {
     private final Cancellation abortSignal = new Cancellation();
     /** Written only by the transaction's thread. */
     private volatile long newestCsn = -1;
-    /** The DDL of the completed statements, until the transaction prepares. */
-    private volatile Changes pendingDdl = Changes.NONE;
+    /** The DDL of the completed statements, until the transaction prepares. Read under the commit latch. */
+    private Changes pendingDdl = Changes.NONE;
 
     public ActiveTransaction(TransactionId id) {
         this.id = id;

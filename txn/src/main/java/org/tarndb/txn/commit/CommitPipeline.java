@@ -122,6 +122,16 @@ public final class CommitPipeline implements Journal.Listener {
         activeTransactions.remove(transaction);
     }
 
+    /** Returns false if another transaction is registered throughout the call. */
+    public boolean isOnlyActive(ActiveTransaction transaction) {
+        for (ActiveTransaction other : activeTransactions) {
+            if (other != transaction) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns the number of registered transactions. */
     public int activeTransactionCount() {
         return activeTransactions.size();

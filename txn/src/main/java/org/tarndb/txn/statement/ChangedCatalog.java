@@ -29,9 +29,6 @@ final class ChangedCatalog {
     }
 
     Catalog of(Catalog newBase, List<CatalogChange> changes) {
-        if (changes.isEmpty()) {
-            return newBase;
-        }
         if (changed == null || visible == null || base != newBase || !ChangeList.startsWith(changes, applied)) {
             changed = newBase;
             visible = newBase;

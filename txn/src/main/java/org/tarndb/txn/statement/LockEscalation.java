@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ final class LockEscalation {
         private int lockCount;
     }
 
-    private final Map<Long, TableState> tables = new HashMap<>();
+    private Map<Long, TableState> tables = Collections.emptyMap();
 
     /** Returns the table lock that blocks every transaction whose locks could conflict with a key lock. */
     static LockMode tableMode(LockMode keyMode) {
@@ -45,6 +46,9 @@ final class LockEscalation {
     boolean escalate(RunningStatement statement, TableDef table, LockMode mode) {
         if (statement.transaction().owner().heldCount() < INTERVAL) {
             return false;
+        }
+        if (tables.isEmpty()) {
+            tables = new HashMap<>();
         }
         TableState state = tables.computeIfAbsent(table.id(), id -> new TableState());
         if (++state.requests % INTERVAL != 0 || !lockTable(statement, table, mode)) {

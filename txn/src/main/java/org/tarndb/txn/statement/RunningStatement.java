@@ -41,6 +41,7 @@ import org.tarndb.txn.view.WriteSet;
  * Not thread-safe.
  */
 public final class RunningStatement {
+    private static final TableDef[] NO_TABLES = {};
     private static final long INDEX_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long PARTIAL_LOCK_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -52,7 +53,11 @@ public final class RunningStatement {
     private final @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
     private KeyMoves.@Nullable Reader keyMoves;
     /** The definitions that {@link #lockForWriting} has accepted. */
-    private TableDef[] lockedTables = {};
+    private TableDef[] lockedTables = NO_TABLES;
+    /** A locked table, and a catalog in which its definition is still the plan's. This saves lookups for each row. */
+    private @Nullable TableDef unchangedTable;
+
+    private @Nullable Catalog unchangedIn;
     /** The transaction's number of locks after the statement locked its targets, or -1 if they were already locked. */
     private int lockCountOfTargets = -1;
 
@@ -106,6 +111,9 @@ public final class RunningStatement {
      * excluded the table's writers. At higher levels, it throws SCHEMA_CHANGED if the definition has changed.
      */
     public TableDef lockForWriting(TableDef planned) {
+        if (isUnchanged(planned)) {
+            return planned;
+        }
         for (TableDef locked : lockedTables) {
             if (locked == planned) {
                 TableDef current = catalog().table(planned.id());
@@ -120,7 +128,9 @@ public final class RunningStatement {
             }
         }
         boolean isCurrent = lockForWriting(planned.id());
-        TableDef current = requireUnaltered(planned); // Invariant I10
+        Catalog catalog = catalog();
+        TableDef current =
+                catalog.table(planned.id()) == planned ? planned : requireUnaltered(planned); // Invariant I10
         if (current != planned && !keepsLabels(planned, current)) {
             throw concurrentAlteration(planned);
         }
@@ -129,7 +139,15 @@ public final class RunningStatement {
         }
         lockedTables = Arrays.copyOf(lockedTables, lockedTables.length + 1);
         lockedTables[lockedTables.length - 1] = planned;
+        if (current == planned && unchangedIn == null) {
+            unchangedTable = planned;
+            unchangedIn = catalog;
+        }
         return current;
+    }
+
+    private boolean isUnchanged(TableDef planned) {
+        return planned == unchangedTable && catalog() == unchangedIn;
     }
 
     /** Returns whether {@link #lockForWriting(TableDef)} has accepted a table. */
@@ -479,7 +497,7 @@ public final class RunningStatement {
 
     /** Returns the table's current definition. Throws {@link #concurrentAlteration} if it has been dropped. */
     public TableDef currentTable(TableDef table) {
-        TableDef current = catalog().table(table.id());
+        TableDef current = isUnchanged(table) ? table : catalog().table(table.id());
         if (current == null) {
             throw concurrentAlteration(table);
         }

@@ -6,10 +6,10 @@ import org.tarndb.txn.status.TransactionId;
 /** The identity of a transaction in the lock table, with the activity that other transactions can observe. */
 public final class TransactionOwner extends LockOwner {
     private final TransactionId transactionId;
-    /** Written by the transaction's thread and read by other threads for monitoring and error messages. */
-    private volatile String statement = "";
+    /** Written by the transaction's thread and read by other threads for monitoring. They may see stale values. */
+    private String statement = "";
 
-    private volatile long awaitedCsn = -1;
+    private long awaitedCsn = -1;
 
     TransactionOwner(TransactionId transactionId, long startNanos) {
         super(transactionId.number(), startNanos);

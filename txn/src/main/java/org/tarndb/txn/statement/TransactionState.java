@@ -84,8 +84,9 @@ public final class TransactionState extends ActiveTransaction {
     /** The key moves since the read snapshot. */
     private KeyMoves.@Nullable Reader snapshotMoves;
 
-    private final ChangedCatalog readCatalog = new ChangedCatalog(true);
-    private final ChangedCatalog tipCatalog = new ChangedCatalog(false);
+    // Created by the first DDL statement.
+    private @Nullable ChangedCatalog readCatalog;
+    private @Nullable ChangedCatalog tipCatalog;
 
     public TransactionState(
             TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
@@ -261,7 +262,12 @@ public final class TransactionState extends ActiveTransaction {
         if (!exclusiveTables.isEmpty()) {
             context.exclusiveCommits.add(exclusiveTables, commit.csn());
         }
-        if (!keyMoves.isEmpty()) {
+        if (keyMoves.isEmpty()) {
+            return;
+        }
+        if (commit.isConfirmed() && context.pipeline.isOnlyActive(this)) {
+            keyMoves.clear(); // Any other transaction starts later, and reads this commit.
+        } else {
             context.keyMoves.append(keyMoves, commit);
         }
     }
@@ -306,11 +312,23 @@ public final class TransactionState extends ActiveTransaction {
      * as building, because the versions that it reads lack their entries.
      */
     public Catalog viewCatalog(Catalog base) {
+        if (changes.catalogChanges().isEmpty()) {
+            return base;
+        }
+        if (readCatalog == null) {
+            readCatalog = new ChangedCatalog(true);
+        }
         return readCatalog.of(base, changes.catalogChanges());
     }
 
     /** Returns the tip's catalog with this transaction's changes. */
     public Catalog withOwnChanges(Catalog tip) {
+        if (changes.catalogChanges().isEmpty()) {
+            return tip;
+        }
+        if (tipCatalog == null) {
+            tipCatalog = new ChangedCatalog(false);
+        }
         return tipCatalog.of(tip, changes.catalogChanges());
     }
 
