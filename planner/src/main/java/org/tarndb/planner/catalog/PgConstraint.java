@@ -36,7 +36,10 @@ public record PgConstraint(
     /** Returns the ordinals of the constrained columns. */
     public List<Integer> columns() {
         if (check != null) {
-            return check.condition().uses().stream().filter(used -> used.kind() == ObjectKind.COLUMN).map(column -> table.ordinalOfNumber(column.part())).toList();
+            return check.condition().uses().stream()
+                    .filter(used -> used.kind() == ObjectKind.COLUMN)
+                    .map(column -> table.ordinalOfNumber(column.part()))
+                    .toList();
         }
         return foreignKey == null ? indexColumns() : foreignKey.columns();
     }

@@ -35,5 +35,4 @@ public final class PgExpressions {
                 ? sql + "::" + column.type().unconstrained()
                 : sql;
     }
-
 }

@@ -110,12 +110,18 @@ public record PgNames(PgObjects objects, SearchPath path) {
     public @Nullable Object[] identify(PgObjects.Location location) {
         if (location.classOid() == PgObjects.PG_REWRITE_OID) {
             PgRelation view = objects.relation(location.oid() - 1);
-            return new @Nullable Object[] {"rule", null, null, view == null ? null : "\"_RETURN\" on " + qualified(view.name())};
+            return new @Nullable Object[] {
+                "rule", null, null, view == null ? null : "\"_RETURN\" on " + qualified(view.name())
+            };
         }
         PgType type = location.classOid() == PgObjects.PG_TYPE_OID ? objects.type(location.oid()) : null;
         if (type != null && type.definition() != null) {
-            String identity = type.element() == null ? qualified(type.name()) : qualified(type.element().name()) + "[]";
-            return new Object[] {"type", quote(type.name().schema()), quote(type.name().name()), identity};
+            String identity = type.element() == null
+                    ? qualified(type.name())
+                    : qualified(type.element().name()) + "[]";
+            return new Object[] {
+                "type", quote(type.name().schema()), quote(type.name().name()), identity
+            };
         }
         ObjectAddress address = objects.addressAt(location);
         if (address == null) {
@@ -129,9 +135,14 @@ public record PgNames(PgObjects objects, SearchPath path) {
         String schema = quote(object.name().schema());
         String kind = object.kind().label();
         return switch (address.kind()) {
-            case COLUMN -> new Object[] {kind + " column", schema, quote(object.name().name()), qualified(object.name()) + "." + name};
-            case CONSTRAINT -> new @Nullable Object[] {kind + " constraint", schema, null, name + " on " + qualified(object.name())};
-            case DEFAULT -> new @Nullable Object[] {"default value", null, null, "for " + qualified(object.name()) + "." + name};
+            case COLUMN ->
+                new Object[] {
+                    kind + " column", schema, quote(object.name().name()), qualified(object.name()) + "." + name
+                };
+            case CONSTRAINT ->
+                new @Nullable Object[] {kind + " constraint", schema, null, name + " on " + qualified(object.name())};
+            case DEFAULT ->
+                new @Nullable Object[] {"default value", null, null, "for " + qualified(object.name()) + "." + name};
             default -> new Object[] {address.kind().label(), schema, name, schema + "." + name};
         };
     }

@@ -59,8 +59,8 @@ public final class PgObjects {
             entry("pg_class", PG_CLASS_OID),
             entry("pg_database", 1262L),
             entry("pg_attrdef", PG_ATTRDEF_OID),
- entry("pg_depend", 2608L),
- entry("pg_rewrite", PG_REWRITE_OID),
+            entry("pg_depend", 2608L),
+            entry("pg_rewrite", PG_REWRITE_OID),
             entry("pg_constraint", PG_CONSTRAINT_OID),
             entry("pg_namespace", PG_NAMESPACE_OID));
 
@@ -102,19 +102,23 @@ public final class PgObjects {
         catalog.objects().forEach(this::addObject);
         catalog.tables().forEach(this::addIndexes);
         catalog.tables().forEach(this::addConstraints);
-        Stream.concat(catalog.schemas().stream().map(ObjectAddress::schema), catalog.objects().stream().map(ObjectAddress::of))
+        Stream.concat(
+                        catalog.schemas().stream().map(ObjectAddress::schema),
+                        catalog.objects().stream().map(ObjectAddress::of))
                 .flatMap(address -> Stream.concat(Stream.of(address), catalog.partsOf(address).stream()))
                 .forEach(address -> addresses.put(locate(address), address));
-        catalog.comments().forEach((address, text) -> Stream.ofNullable(locate(address)).forEach(location -> descriptions.put(List.of(location.oid, location.column), new Description(location, text))));
+        catalog.comments()
+                .forEach((address, text) -> Stream.ofNullable(locate(address))
+                        .forEach(location -> descriptions.put(
+                                List.of(location.oid, location.column), new Description(location, text))));
     }
 
     private void addSchema(String name) {
         long oid = name.equals(Catalog.DEFAULT_SCHEMA) ? 2200 : hashedOid(0, name);
         while (!hashedOids.add(oid)) {
- oid++;
- }
+            oid++;
+        }
         schemas.put(name, oid);
-        
     }
 
     private void addObject(SchemaObject object) {
@@ -130,7 +134,6 @@ public final class PgObjects {
         } else {
             add(PgRelation.of(object));
         }
-        
     }
 
     /** Omits the indexes that Tarn creates for foreign keys, because schema tools would try to drop them. */
@@ -146,7 +149,7 @@ public final class PgObjects {
     private void addIndex(PgRelation relation) {
         IndexDef index = relation.requireIndex();
         add(relation);
-        
+
         if (index.constraint() && index.isActive()) {
             add(new PgConstraint(relation.oid() + 1, index.name(), relation.table(), relation, null, null));
         }
@@ -174,7 +177,6 @@ public final class PgObjects {
 
     private void add(PgConstraint constraint) {
         constraints.put(constraint.oid(), constraint);
-        
     }
 
     private void add(PgType type) {
@@ -194,7 +196,8 @@ public final class PgObjects {
             case SCHEMA -> new Location(PG_NAMESPACE_OID, schemas.getOrDefault(address.name(), 0L), 0);
             case TABLE, VIEW, SEQUENCE, COLUMN -> new Location(PG_CLASS_OID, oid, address.part());
             case TYPE -> new Location(PG_TYPE_OID, oid, 0);
-            case DEFAULT -> new Location(PG_ATTRDEF_OID, hashedOid(oid, Objects.requireNonNull(catalog.nameOf(address))), 0);
+            case DEFAULT ->
+                new Location(PG_ATTRDEF_OID, hashedOid(oid, Objects.requireNonNull(catalog.nameOf(address))), 0);
             case INDEX -> relations.containsKey(indexOid) ? new Location(PG_CLASS_OID, indexOid, 0) : null;
             case CONSTRAINT -> {
                 long constraint = relations.containsKey(indexOid) ? indexOid + 1 : indexOid;

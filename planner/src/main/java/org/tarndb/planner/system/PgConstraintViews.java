@@ -144,14 +144,19 @@ final class PgConstraintViews {
     }
 
     private static ViewBuilder<?> dependencies() {
-        return view("pg_depend", scan -> scan.objects().catalog().objects().stream().flatMap(object -> edgesOf(object, scan.objects()).stream()))
+        return view(
+                        "pg_depend",
+                        scan -> scan.objects().catalog().objects().stream()
+                                .flatMap(object -> edgesOf(object, scan.objects()).stream()))
                 .column("classid oid", edge -> edge.dependent.classOid())
                 .column("objid oid", edge -> edge.dependent.oid())
                 .column("objsubid int4", edge -> edge.dependent.column())
                 .column("refclassid oid", edge -> edge.referenced.classOid())
                 .column("refobjid oid", edge -> edge.referenced.oid())
                 .column("refobjsubid int4", edge -> edge.referenced.column())
-                .column("deptype text", edge -> Character.toLowerCase(edge.type.name().charAt(0)));
+                .column(
+                        "deptype text",
+                        edge -> Character.toLowerCase(edge.type.name().charAt(0)));
     }
 
     /** Translates the dependencies of an object. PostgreSQL also has objects for array types and the rules of views. */
@@ -168,11 +173,22 @@ final class PgConstraintViews {
         for (Dependency dependency : dependencies) {
             ObjectAddress source = dependency.dependent();
             ObjectAddress target = dependency.referenced();
-            Location from = source.kind() == ObjectKind.VIEW && target.kind() != ObjectKind.SCHEMA ? ruleOf(object) : objects.locate(source);
+            Location from = source.kind() == ObjectKind.VIEW && target.kind() != ObjectKind.SCHEMA
+                    ? ruleOf(object)
+                    : objects.locate(source);
             Location to = source.kind() == ObjectKind.COLUMN
-                    ? new Location(PgObjects.PG_TYPE_OID, TypeOids.of(object.columns().get(object.ordinalOfNumber(source.part())).type()), 0)
+                    ? new Location(
+                            PgObjects.PG_TYPE_OID,
+                            TypeOids.of(object.columns()
+                                    .get(object.ordinalOfNumber(source.part()))
+                                    .type()),
+                            0)
                     : objects.locate(target);
-            boolean impliedByColumn = source.kind() == ObjectKind.VIEW && target.kind().hasRows() && dependencies.stream().anyMatch(other -> other.referenced().kind() == ObjectKind.COLUMN && other.referenced().id() == target.id());
+            boolean impliedByColumn = source.kind() == ObjectKind.VIEW
+                    && target.kind().hasRows()
+                    && dependencies.stream()
+                            .anyMatch(other -> other.referenced().kind() == ObjectKind.COLUMN
+                                    && other.referenced().id() == target.id());
             if (from != null && to != null && !impliedByColumn) {
                 edges.add(new Edge(from, to, dependency.type()));
             }

@@ -18,7 +18,8 @@ record AddressMap<V>(IdMap<Map<ObjectAddress, V>> byId) {
         return map;
     }
 
-    @Nullable V get(ObjectAddress address) {
+    @Nullable
+    V get(ObjectAddress address) {
         Map<ObjectAddress, V> entries = byId.get(address.id());
         return entries == null ? null : entries.get(address);
     }
@@ -37,7 +38,9 @@ record AddressMap<V>(IdMap<Map<ObjectAddress, V>> byId) {
 
     /** Returns a copy without the entries of one ID that fail a test. */
     AddressMap<V> retaining(long id, Predicate<ObjectAddress> test) {
-        return byId.get(id) == null ? this : update(id, entries -> entries.keySet().removeIf(test.negate()));
+        return byId.get(id) == null
+                ? this
+                : update(id, entries -> entries.keySet().removeIf(test.negate()));
     }
 
     private AddressMap<V> update(long id, Consumer<Map<ObjectAddress, V>> change) {

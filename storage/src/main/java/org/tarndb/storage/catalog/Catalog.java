@@ -58,7 +58,10 @@ public final class Catalog {
         this.properties = Collections.unmodifiableSortedMap(properties);
         this.schemas = Collections.unmodifiableSortedSet(schemas);
         this.graph = graph;
-        this.hasTemporarySchemas = schemas.tailSet(SearchPath.TEMPORARY_ALIAS + "_").stream().findFirst().filter(SearchPath::isTemporary).isPresent();
+        this.hasTemporarySchemas = schemas.tailSet(SearchPath.TEMPORARY_ALIAS + "_").stream()
+                .findFirst()
+                .filter(SearchPath::isTemporary)
+                .isPresent();
         this.lastObjectId = lastObjectId;
         this.comments = comments;
         this.access = access;
@@ -73,10 +76,12 @@ public final class Catalog {
     public static Catalog empty() {
         return new Catalog(
                 new TreeSet<>(List.of(DEFAULT_SCHEMA)),
-                ObjectGraph.of(List.of()), 0,
+                ObjectGraph.of(List.of()),
+                0,
                 new TreeMap<>(),
                 new TreeMap<>(),
-                AddressMap.of(Map.of()), AccessControl.INITIAL);
+                AddressMap.of(Map.of()),
+                AccessControl.INITIAL);
     }
 
     public SortedSet<String> schemas() {
@@ -118,7 +123,9 @@ public final class Catalog {
     /** Returns the table, view, sequence or type with a name, or null. */
     public @Nullable SchemaObject object(ObjectName name) {
         List<ObjectAddress> found = find(Namespace.RELATION, name);
-        return found.isEmpty() || found.get(0).kind().isPart() ? null : object(found.get(0).id());
+        return found.isEmpty() || found.get(0).kind().isPart()
+                ? null
+                : object(found.get(0).id());
     }
 
     /** Returns the objects and parts that have a name, in the creation order of the objects. */
@@ -129,7 +136,10 @@ public final class Catalog {
     /** Returns the part of an object that has a name, or null. */
     public @Nullable ObjectAddress findPart(long id, Namespace namespace, String name) {
         Outline outline = graph.outlines().get(id);
-        return outline == null ? null : outline.names.get(new Outline.Name(namespace, new ObjectName(outline.object.name().schema(), name)));
+        return outline == null
+                ? null
+                : outline.names.get(new Outline.Name(
+                        namespace, new ObjectName(outline.object.name().schema(), name)));
     }
 
     /** Returns the unqualified name of an object or part, or null if it does not exist. */
@@ -153,12 +163,16 @@ public final class Catalog {
     /** Returns the columns, defaults, indexes and constraints of a schema object, or nothing for another address. */
     public List<ObjectAddress> partsOf(ObjectAddress address) {
         Outline outline = address.kind().isPart() ? null : graph.outlines().get(address.id());
-        return outline == null ? List.of() : outline.parts.keySet().stream().skip(1).toList();
+        return outline == null
+                ? List.of()
+                : outline.parts.keySet().stream().skip(1).toList();
     }
 
     /** Returns the dependencies of a schema object and of its parts. */
     public List<Dependency> dependenciesOf(SchemaObject object) {
-        return Objects.requireNonNull(graph.outlines().get(object.id())).dependencies.values().stream().flatMap(List::stream).toList();
+        return Objects.requireNonNull(graph.outlines().get(object.id())).dependencies.values().stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns the dependencies on an object or part. Those on an object do not include those on its parts. */
@@ -167,7 +181,10 @@ public final class Catalog {
         graph.dependents().get(address).forEach(found::addAll);
         for (PublicationDef publication : publications.values()) {
             if (address.kind() == ObjectKind.TABLE && publication.tableIds().contains(address.id())) {
-                found.add(new Dependency(new ObjectAddress(ObjectKind.PUBLISHED_TABLE, 0, address.id(), publication.name()), address, Dependency.Type.NORMAL));
+                found.add(new Dependency(
+                        new ObjectAddress(ObjectKind.PUBLISHED_TABLE, 0, address.id(), publication.name()),
+                        address,
+                        Dependency.Type.NORMAL));
             }
         }
         return found;
@@ -189,7 +206,9 @@ public final class Catalog {
 
     /** Returns the sequences that the columns of a table own. */
     public List<SequenceDef> sequencesOf(SchemaObject table) {
-        return partsOf(ObjectAddress.of(table)).stream().flatMap(this::sequencesOf).toList();
+        return partsOf(ObjectAddress.of(table)).stream()
+                .flatMap(this::sequencesOf)
+                .toList();
     }
 
     private Stream<SequenceDef> sequencesOf(ObjectAddress column) {
@@ -257,7 +276,10 @@ public final class Catalog {
 
     /** Returns one of the tables that have a constraint with the name, or null. */
     public @Nullable TableDef tableOfConstraint(ObjectName name) {
-        return find(Namespace.CONSTRAINT, name).stream().flatMap(address -> Stream.ofNullable(table(address.id()))).findFirst().orElse(null);
+        return find(Namespace.CONSTRAINT, name).stream()
+                .flatMap(address -> Stream.ofNullable(table(address.id())))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns the foreign keys that reference a table, including self-references. */
@@ -343,7 +365,8 @@ public final class Catalog {
      */
     public Catalog withObject(SchemaObject object) {
         Catalog changed = with(object.id(), object.withTypes(this::currentVersionOf));
-        for (SchemaObject user : object instanceof TypeDef ? usersOf(ObjectAddress.of(object)) : List.<SchemaObject>of()) {
+        for (SchemaObject user :
+                object instanceof TypeDef ? usersOf(ObjectAddress.of(object)) : List.<SchemaObject>of()) {
             changed = changed.withObject(changed.containerOf(ObjectAddress.of(user)));
         }
         return changed;
@@ -360,12 +383,20 @@ public final class Catalog {
 
     private Catalog with(long id, @Nullable SchemaObject object) {
         long highestId = object == null ? lastObjectId : Math.max(lastObjectId, object.highestId());
-        return new Catalog(schemas, graph.with(id, object), highestId, properties, publications, comments, access).pruned(id);
+        return new Catalog(schemas, graph.with(id, object), highestId, properties, publications, comments, access)
+                .pruned(id);
     }
 
     /** Removes the comments and privileges of the addresses with an ID that no longer exist. */
     private Catalog pruned(long id) {
-        return new Catalog(schemas, graph, lastObjectId, properties, publications, comments.retaining(id, this::contains), access.retaining(id, this::contains));
+        return new Catalog(
+                schemas,
+                graph,
+                lastObjectId,
+                properties,
+                publications,
+                comments.retaining(id, this::contains),
+                access.retaining(id, this::contains));
     }
 
     /** Returns a copy with the index added to its table, replacing any with the same ID. */

@@ -37,11 +37,17 @@ public final class CatalogCodec {
 
         @Override
         public Catalog get() {
-            
+
             SortedMap<String, PublicationDef> byName = new TreeMap<>();
             publications.forEach(publication -> byName.put(publication.name(), publication));
             return new Catalog(
-                    new TreeSet<>(schemas), ObjectGraph.of(objects), lastObjectId, new TreeMap<>(properties), byName, AddressMap.of(comments), access);
+                    new TreeSet<>(schemas),
+                    ObjectGraph.of(objects),
+                    lastObjectId,
+                    new TreeMap<>(properties),
+                    byName,
+                    AddressMap.of(comments),
+                    access);
         }
     }
 

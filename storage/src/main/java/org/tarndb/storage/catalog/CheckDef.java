@@ -10,7 +10,11 @@ import org.tarndb.storage.format.Stored;
  * @param name the constraint name, unique within the table
  * @param validated false between ADD ... NOT VALID and VALIDATE CONSTRAINT; all rows satisfy the condition either way
  */
-public record CheckDef(@Stored(4) long id, @Stored(1) String name, @Stored(2) StoredSql condition, @Stored(3) boolean validated) {
+public record CheckDef(
+        @Stored(4) long id,
+        @Stored(1) String name,
+        @Stored(2) StoredSql condition,
+        @Stored(3) boolean validated) {
     /** Creates a validated constraint without an ID. */
     public CheckDef(String name, StoredSql condition) {
         this(0, name, condition, true);

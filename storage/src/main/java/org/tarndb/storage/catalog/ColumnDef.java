@@ -37,7 +37,9 @@ public record ColumnDef(
     static @Nullable List<ColumnDef> withTypes(List<ColumnDef> columns, UnaryOperator<SqlType> replacement) {
         return columns.stream().allMatch(column -> replacement.apply(column.type) == column.type)
                 ? null
-                : columns.stream().map(column -> column.withType(replacement.apply(column.type))).toList();
+                : columns.stream()
+                        .map(column -> column.withType(replacement.apply(column.type)))
+                        .toList();
     }
 
     /** Returns the text of the {@link #expression}, or null. */

@@ -34,7 +34,9 @@ public final class DropSet {
         for (ObjectAddress target : this.targets) {
             ObjectAddress owner = catalog.ownerOf(target);
             if (owner != null && !dropped.contains(owner)) {
-                throw new TarnException(ErrorCode.DEPENDENT_OBJECTS, "cannot drop " + describe(target) + " because " + describe(owner) + " requires it")
+                throw new TarnException(
+                                ErrorCode.DEPENDENT_OBJECTS,
+                                "cannot drop " + describe(target) + " because " + describe(owner) + " requires it")
                         .withHint("You can drop " + describe(owner) + " instead.");
             }
         }
@@ -52,11 +54,14 @@ public final class DropSet {
             cascaded.put(address, cause);
         }
         List<ObjectAddress> parts = catalog.partsOf(address);
-        List<ObjectAddress> columns = parts.stream().filter(part -> part.kind() == ObjectKind.COLUMN).toList();
+        List<ObjectAddress> columns =
+                parts.stream().filter(part -> part.kind() == ObjectKind.COLUMN).toList();
         Stream.concat(Stream.of(address), columns.stream())
                 .flatMap(referenced -> catalog.dependentsOf(referenced).stream())
-                .sorted(Comparator.comparingLong(dependency -> dependency.dependent().id()))
-                .forEach(dependency -> visit(unitOf(dependency), dependency.type() == Dependency.Type.NORMAL ? address : null));
+                .sorted(Comparator.comparingLong(
+                        dependency -> dependency.dependent().id()))
+                .forEach(dependency ->
+                        visit(unitOf(dependency), dependency.type() == Dependency.Type.NORMAL ? address : null));
         parts.forEach(part -> visit(part, null));
     }
 
@@ -78,7 +83,8 @@ public final class DropSet {
     /** Returns the objects to drop, except for the parts of objects that are dropped whole. */
     public List<ObjectAddress> addresses() {
         return dropped.stream()
-                .filter(address -> !address.kind().isPart() || !dropped.contains(ObjectAddress.of(catalog.containerOf(address))))
+                .filter(address ->
+                        !address.kind().isPart() || !dropped.contains(ObjectAddress.of(catalog.containerOf(address))))
                 .toList();
     }
 
@@ -105,18 +111,23 @@ public final class DropSet {
 
     private String list(Function<Map.Entry<ObjectAddress, ObjectAddress>, String> line) {
         return cascaded.entrySet().stream().limit(MAX_REPORTED).map(line).collect(Collectors.joining("\n"))
-                + (cascaded.size() > MAX_REPORTED ? "\nand " + (cascaded.size() - MAX_REPORTED) + " other objects" : "");
+                + (cascaded.size() > MAX_REPORTED
+                        ? "\nand " + (cascaded.size() - MAX_REPORTED) + " other objects"
+                        : "");
     }
 
     private String describe(ObjectAddress address) {
         String name = catalog.nameOf(address);
         return switch (address.kind()) {
             case SCHEMA, DATABASE -> address.describe(catalog);
-            case TABLE, VIEW, SEQUENCE, TYPE, INDEX -> address.kind().label() + " " + new ObjectName(catalog.containerOf(address).name().schema(), Objects.requireNonNull(name));
+            case TABLE, VIEW, SEQUENCE, TYPE, INDEX ->
+                address.kind().label() + " "
+                        + new ObjectName(catalog.containerOf(address).name().schema(), Objects.requireNonNull(name));
             case COLUMN -> "column " + name + " of " + describe(ObjectAddress.of(catalog.containerOf(address)));
             case CONSTRAINT -> "constraint " + name + " on " + describe(ObjectAddress.of(catalog.containerOf(address)));
             case DEFAULT -> "default value for " + describe(address.as(ObjectKind.COLUMN));
-            case PUBLISHED_TABLE -> "publication of " + describe(ObjectAddress.table(address.part())) + " in publication " + address.name();
+            case PUBLISHED_TABLE ->
+                "publication of " + describe(ObjectAddress.table(address.part())) + " in publication " + address.name();
         };
     }
 }

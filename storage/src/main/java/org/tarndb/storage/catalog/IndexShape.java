@@ -53,7 +53,12 @@ public record IndexShape(
 
     /** Returns the ordinals of the key parts that are columns, followed by those of the included columns. */
     public List<Integer> ordinals() {
-        return Stream.concat(columns.stream().filter(column -> !column.isExpression()).map(IndexColumn::ordinal), included.stream()).toList();
+        return Stream.concat(
+                        columns.stream()
+                                .filter(column -> !column.isExpression())
+                                .map(IndexColumn::ordinal),
+                        included.stream())
+                .toList();
     }
 
     /** Returns whether the index has a key expression or a predicate. */
@@ -81,7 +86,8 @@ public record IndexShape(
                 unique,
                 nullsDistinct,
                 included,
-                predicate == null ? null : mapper.apply(predicate), uses);
+                predicate == null ? null : mapper.apply(predicate),
+                uses);
     }
 
     /** Returns a copy with the column ordinals remapped, as needed after a column is dropped. */
@@ -93,6 +99,8 @@ public record IndexShape(
                         .toList(),
                 unique,
                 nullsDistinct,
-                included.stream().map(mapper).toList(), predicate, uses);
+                included.stream().map(mapper).toList(),
+                predicate,
+                uses);
     }
 }

@@ -11,7 +11,11 @@ import org.tarndb.storage.format.Stored;
  * @param part the number of a column, the ID of an index or constraint, or the ID of a published table; otherwise 0
  * @param name the name of a schema, publication or database; otherwise empty
  */
-public record ObjectAddress(@Stored(1) ObjectKind kind, @Stored(2) long id, @Stored(4) long part, @Stored(3) String name) {
+public record ObjectAddress(
+        @Stored(1) ObjectKind kind,
+        @Stored(2) long id,
+        @Stored(4) long part,
+        @Stored(3) String name) {
     public static final ObjectAddress DATABASE = new ObjectAddress(ObjectKind.DATABASE, 0, 0, Catalog.SQL_NAME);
 
     public static ObjectAddress of(SchemaObject object) {

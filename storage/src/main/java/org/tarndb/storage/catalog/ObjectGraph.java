@@ -29,7 +29,8 @@ record ObjectGraph(
         return graph;
     }
 
-    @Nullable SchemaObject object(long id) {
+    @Nullable
+    SchemaObject object(long id) {
         Outline outline = outlines.get(id);
         return outline == null ? null : outline.object;
     }
@@ -44,18 +45,26 @@ record ObjectGraph(
         return new ObjectGraph(
                 outlines.with(id, after),
                 names.replace(id, before == null ? Map.of() : before.names, after == null ? Map.of() : after.names),
-                dependents.replace(id, before == null ? Map.of() : before.dependencies, after == null ? Map.of() : after.dependencies),
+                dependents.replace(
+                        id,
+                        before == null ? Map.of() : before.dependencies,
+                        after == null ? Map.of() : after.dependencies),
                 referencesWith(id, object));
     }
 
     private IdMap<List<ForeignKeyReference>> referencesWith(long id, @Nullable SchemaObject object) {
         IdMap<List<ForeignKeyReference>> changed = references;
         List<ForeignKeyReference> added = foreignKeysOf(object);
-        for (long parent : Stream.concat(foreignKeysOf(object(id)).stream(), added.stream()).map(reference -> reference.key().referencedTableId()).distinct().toList()) {
+        for (long parent : Stream.concat(foreignKeysOf(object(id)).stream(), added.stream())
+                .map(reference -> reference.key().referencedTableId())
+                .distinct()
+                .toList()) {
             List<ForeignKeyReference> keys = Stream.concat(
-                            referencesTo(parent).stream().filter(reference -> reference.table().id() != id),
+                            referencesTo(parent).stream()
+                                    .filter(reference -> reference.table().id() != id),
                             added.stream().filter(reference -> reference.key().referencedTableId() == parent))
-                    .sorted(Comparator.comparingLong(reference -> reference.table().id()))
+                    .sorted(Comparator.comparingLong(
+                            reference -> reference.table().id()))
                     .toList();
             changed = changed.with(parent, keys.isEmpty() ? null : keys);
         }
@@ -64,7 +73,9 @@ record ObjectGraph(
 
     private static List<ForeignKeyReference> foreignKeysOf(@Nullable SchemaObject object) {
         return object instanceof TableDef table
-                ? table.foreignKeys().stream().map(key -> new ForeignKeyReference(table, key)).toList()
+                ? table.foreignKeys().stream()
+                        .map(key -> new ForeignKeyReference(table, key))
+                        .toList()
                 : List.of();
     }
 

@@ -28,14 +28,20 @@ final class Outline {
     Outline(SchemaObject object) {
         this.object = object;
         ObjectAddress address = add(object.kind(), 0, object.name().name(), object.namespace());
-        depend(address, Dependency.Type.NORMAL, List.of(ObjectAddress.schema(object.name().schema())));
+        depend(
+                address,
+                Dependency.Type.NORMAL,
+                List.of(ObjectAddress.schema(object.name().schema())));
         for (int i = 0; i < object.columns().size(); i++) {
             ColumnDef definition = object.columns().get(i);
             ObjectAddress column = add(ObjectKind.COLUMN, object.columnNumber(i), definition.name(), null);
             depend(column, Dependency.Type.NORMAL, TypeDef.addressesOf(definition.type()));
             if (definition.expression() != null && !definition.isIdentity()) {
                 ObjectAddress value = add(ObjectKind.DEFAULT, column.part(), definition.name(), null);
-                depend(value, definition.isGenerated() ? Dependency.Type.INTERNAL : Dependency.Type.AUTOMATIC, List.of(column));
+                depend(
+                        value,
+                        definition.isGenerated() ? Dependency.Type.INTERNAL : Dependency.Type.AUTOMATIC,
+                        List.of(column));
                 depend(value, Dependency.Type.NORMAL, definition.expression().uses());
             }
         }
@@ -56,7 +62,9 @@ final class Outline {
             ObjectAddress referenced = address.kind() == ObjectKind.COLUMN && address.id() == 0
                     ? ObjectAddress.of(ObjectKind.COLUMN, object.id(), address.part())
                     : address;
-            dependencies.computeIfAbsent(referenced, unused -> new ArrayList<>(1)).add(new Dependency(dependent, referenced, type));
+            dependencies
+                    .computeIfAbsent(referenced, unused -> new ArrayList<>(1))
+                    .add(new Dependency(dependent, referenced, type));
             if (type == Dependency.Type.INTERNAL) {
                 owners.put(dependent, referenced);
             }
@@ -73,7 +81,8 @@ final class Outline {
 
     /** Declares an index, and its constraint if it implements a primary key or a unique constraint. */
     void addIndex(IndexDef index) {
-        ObjectAddress address = add(ObjectKind.INDEX, index.id(), index.name(), index.isOwnedByForeignKey() ? null : Namespace.RELATION);
+        ObjectAddress address = add(
+                ObjectKind.INDEX, index.id(), index.name(), index.isOwnedByForeignKey() ? null : Namespace.RELATION);
         List<ObjectAddress> columns = object.columnAddresses(index.shape().ordinals());
         if (index.isUniqueConstraint()) {
             ObjectAddress constraint = add(ObjectKind.CONSTRAINT, index.id(), index.name(), Namespace.CONSTRAINT);
@@ -87,6 +96,8 @@ final class Outline {
     }
 
     private static List<ObjectAddress> select(List<ObjectAddress> addresses, boolean columns) {
-        return addresses.stream().filter(address -> (address.kind() == ObjectKind.COLUMN) == columns).toList();
+        return addresses.stream()
+                .filter(address -> (address.kind() == ObjectKind.COLUMN) == columns)
+                .toList();
     }
 }

@@ -59,10 +59,15 @@ public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, Typ
 
     /** Returns the zero-based position of the column with a {@linkplain #columnNumber number}, or -1. */
     default int ordinalOfNumber(long number) {
-        return IntStream.range(0, columns().size()).filter(i -> columnNumber(i) == number).findFirst().orElse(-1);
+        return IntStream.range(0, columns().size())
+                .filter(i -> columnNumber(i) == number)
+                .findFirst()
+                .orElse(-1);
     }
 
     default List<ObjectAddress> columnAddresses(List<Integer> ordinals) {
-        return ordinals.stream().map(ordinal -> ObjectAddress.column(this, ordinal)).toList();
+        return ordinals.stream()
+                .map(ordinal -> ObjectAddress.column(this, ordinal))
+                .toList();
     }
 }

@@ -29,8 +29,12 @@ public record SequenceDef(
     public void outline(Outline outline, ObjectGraph others) {
         SchemaObject table = owner == null ? null : others.object(owner.id());
         if (owner != null && table != null) {
-            boolean identity = table.columns().get(table.ordinalOfNumber(owner.part())).isIdentity();
-            outline.depend(ObjectAddress.of(this), identity ? Dependency.Type.INTERNAL : Dependency.Type.AUTOMATIC, List.of(owner));
+            boolean identity =
+                    table.columns().get(table.ordinalOfNumber(owner.part())).isIdentity();
+            outline.depend(
+                    ObjectAddress.of(this),
+                    identity ? Dependency.Type.INTERNAL : Dependency.Type.AUTOMATIC,
+                    List.of(owner));
         }
     }
 

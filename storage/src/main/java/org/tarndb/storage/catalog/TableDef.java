@@ -255,14 +255,18 @@ public final class TableDef implements SchemaObject {
 
     /** Returns the primary key in the form of an index, whose ID is {@link ForeignKeyDef#PRIMARY_KEY}. */
     public IndexDef primaryKeyIndex() {
-        List<IndexColumn> key = primaryKey.stream().map(ordinal -> new IndexColumn(ordinal, false, false)).toList();
+        List<IndexColumn> key = primaryKey.stream()
+                .map(ordinal -> new IndexColumn(ordinal, false, false))
+                .toList();
         return new IndexDef(ForeignKeyDef.PRIMARY_KEY, primaryKeyName, id, key, true, true, IndexState.ACTIVE);
     }
 
     /** Returns the ordinals of the columns of this table that a foreign key references. */
     public List<Integer> referencedColumns(ForeignKeyDef key) {
         IndexDef index = index(key.referencedIndexId());
-        return index == null ? primaryKey : index.columns().stream().map(IndexColumn::ordinal).toList();
+        return index == null
+                ? primaryKey
+                : index.columns().stream().map(IndexColumn::ordinal).toList();
     }
 
     @Override
@@ -275,9 +279,13 @@ public final class TableDef implements SchemaObject {
         for (ForeignKeyDef key : foreignKeys) {
             ObjectAddress address = outline.add(ObjectKind.CONSTRAINT, key.id(), key.name(), Namespace.CONSTRAINT);
             outline.depend(address, Dependency.Type.AUTOMATIC, columnAddresses(key.columns()));
-            if ((key.referencedTableId() == id ? this : others.object(key.referencedTableId())) instanceof TableDef parent) {
+            if ((key.referencedTableId() == id ? this : others.object(key.referencedTableId()))
+                    instanceof TableDef parent) {
                 outline.depend(address, Dependency.Type.NORMAL, parent.columnAddresses(parent.referencedColumns(key)));
-                outline.depend(address, Dependency.Type.NORMAL, List.of(ObjectAddress.of(ObjectKind.INDEX, parent.id, key.referencedIndexId())));
+                outline.depend(
+                        address,
+                        Dependency.Type.NORMAL,
+                        List.of(ObjectAddress.of(ObjectKind.INDEX, parent.id, key.referencedIndexId())));
             }
             IndexDef supporting = index(key.supportingIndexId());
             if (supporting != null && supporting.isOwnedByForeignKey()) {
@@ -288,7 +296,10 @@ public final class TableDef implements SchemaObject {
 
     @Override
     public long highestId() {
-        return Stream.of(indexes.stream().map(IndexDef::id), checks.stream().map(CheckDef::id), foreignKeys.stream().map(ForeignKeyDef::id))
+        return Stream.of(
+                        indexes.stream().map(IndexDef::id),
+                        checks.stream().map(CheckDef::id),
+                        foreignKeys.stream().map(ForeignKeyDef::id))
                 .flatMap(ids -> ids)
                 .reduce(id, Math::max);
     }
@@ -296,7 +307,12 @@ public final class TableDef implements SchemaObject {
     @Override
     public TableDef withTypes(UnaryOperator<SqlType> replacement) {
         List<ColumnDef> changed = ColumnDef.withTypes(columns, replacement);
-        return changed == null ? this : toBuilder().columns(changed).schemas(schemas.withEqualTypes(replacement)).build();
+        return changed == null
+                ? this
+                : toBuilder()
+                        .columns(changed)
+                        .schemas(schemas.withEqualTypes(replacement))
+                        .build();
     }
 
     /** Returns whether a primary key, unique, check or foreign key constraint has the name. */

@@ -11,8 +11,11 @@ import org.tarndb.storage.type.SqlType;
  * @param query the query, which is rewritten when an object that it uses is altered
  */
 @Stored(2)
-public record ViewDef(@Stored(1) long id, @Stored(2) ObjectName name, @Stored(3) List<ColumnDef> columns, @Stored(4) StoredSql query)
-        implements SchemaObject {
+public record ViewDef(
+        @Stored(1) long id,
+        @Stored(2) ObjectName name,
+        @Stored(3) List<ColumnDef> columns,
+        @Stored(4) StoredSql query) implements SchemaObject {
     public ViewDef {
         columns = List.copyOf(columns);
     }

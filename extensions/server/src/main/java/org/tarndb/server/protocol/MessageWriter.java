@@ -163,7 +163,10 @@ public final class MessageWriter {
     /** Writes NoticeResponse. Any lines after the first become the detail. */
     public void notice(String severity, String sqlState, String message) throws IOException {
         String[] parts = message.split("\n", 2);
-        report('N', severity, sqlState, parts[0]).field('D', parts.length > 1 ? parts[1] : null).int8(0).end();
+        report('N', severity, sqlState, parts[0])
+                .field('D', parts.length > 1 ? parts[1] : null)
+                .int8(0)
+                .end();
     }
 
     private MessageWriter report(char type, String severity, String sqlState, String message) {

@@ -134,8 +134,7 @@ final class AlterTableExecutor {
 
     private static void requireNewColumn(SchemaObject relation, Identifier name) {
         if (relation.ordinalOf(name.text()) >= 0) {
-            throw errorAt(
-                    name, ErrorCode.DUPLICATE_COLUMN, describe(relation, name.text()) + " already exists");
+            throw errorAt(name, ErrorCode.DUPLICATE_COLUMN, describe(relation, name.text()) + " already exists");
         }
     }
 
@@ -146,14 +145,21 @@ final class AlterTableExecutor {
             addConstraints(List.of(add.constraint()), add.notValid());
         } else if (action instanceof AlterTableAction.DropColumn drop) {
             if (!drop.ifExists() || table.ordinalOf(drop.column().text()) >= 0) {
-                ddl.drop(List.of(ObjectAddress.column(table, NameResolver.requireColumn(table, drop.column()))), drop.behavior() == DropBehavior.CASCADE);
+                ddl.drop(
+                        List.of(ObjectAddress.column(table, NameResolver.requireColumn(table, drop.column()))),
+                        drop.behavior() == DropBehavior.CASCADE);
             }
         } else if (action instanceof AlterTableAction.DropConstraint drop) {
             if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
-                ddl.drop(List.of(ObjectCommands.requireConstraint(ddl, table, drop.name())), drop.behavior() == DropBehavior.CASCADE);
+                ddl.drop(
+                        List.of(ObjectCommands.requireConstraint(ddl, table, drop.name())),
+                        drop.behavior() == DropBehavior.CASCADE);
             }
         } else if (action instanceof AlterTableAction.RenameConstraint rename) {
-            ddl.schema().constraints().renameConstraint( table, rename.constraint().text(), rename.newName().text());
+            ddl.schema()
+                    .constraints()
+                    .renameConstraint(
+                            table, rename.constraint().text(), rename.newName().text());
         } else if (action instanceof AlterTableAction.ValidateConstraint validate) {
             ObjectCommands.requireConstraint(ddl, table, validate.name());
             ddl.schema().constraints().setValidated(table, validate.name().text(), true);
@@ -314,7 +320,9 @@ final class AlterTableExecutor {
         ColumnDef column = before.withType(columns.type(set.type()));
         Expression using = set.using();
         require(
-                ddl.catalog().dependentsOf(ObjectAddress.column(table, column.name())).stream().noneMatch(edge -> edge.type() == Dependency.Type.NORMAL && edge.dependent().kind() != ObjectKind.CONSTRAINT),
+                ddl.catalog().dependentsOf(ObjectAddress.column(table, column.name())).stream()
+                        .noneMatch(edge -> edge.type() == Dependency.Type.NORMAL
+                                && edge.dependent().kind() != ObjectKind.CONSTRAINT),
                 set,
                 ErrorCode.FEATURE_NOT_SUPPORTED,
                 "is used by a view or a generated column, so its type cannot change");
@@ -361,8 +369,7 @@ final class AlterTableExecutor {
 
     private void require(boolean condition, AlterTableAction.AlterColumn action, ErrorCode code, String problem) {
         if (!condition) {
-            throw errorAt(
-                    action, code, describe(table, action.column().text()) + " " + problem);
+            throw errorAt(action, code, describe(table, action.column().text()) + " " + problem);
         }
     }
 
@@ -380,7 +387,10 @@ final class AlterTableExecutor {
             TableDef current = ddl.current(table);
             if (constraint instanceof TableConstraint.Check check) {
                 CheckDef definition = specs.check(check, ddl);
-                add(definition.name(), notValid, () -> ddl.schema().constraints().addCheck(current, definition));
+                add(
+                        definition.name(),
+                        notValid,
+                        () -> ddl.schema().constraints().addCheck(current, definition));
             } else if (constraint instanceof TableConstraint.ForeignKey key) {
                 ForeignKeySpec spec = specs.foreignKey(key, ddl.names());
                 add(spec.name(), notValid, () -> ddl.schema().constraints().addForeignKey(current, spec));

@@ -118,7 +118,9 @@ final class ColumnDefinitions {
     private ColumnDef withSequence(ColumnDef column, List<SequenceOption> options) {
         SequenceDef sequence = new SequenceCommands(ddl, options).createFor(table, column);
         sequences.put(column.name(), sequence);
-        return column.withDefault(new StoredSql("nextval(" + SqlPrinter.print(ObjectReferences.literal(sequence.name())) + ")", List.of(ObjectAddress.of(sequence))));
+        return column.withDefault(new StoredSql(
+                "nextval(" + SqlPrinter.print(ObjectReferences.literal(sequence.name())) + ")",
+                List.of(ObjectAddress.of(sequence))));
     }
 
     /** Makes the columns the owners of the sequences that were created for them. */

@@ -73,7 +73,10 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
         ObjectReferences rewriter = new QueryRewriter(ddl, planner.context());
         String sql = SqlPrinter.rewrite(node.query(), rewriter);
         requireUnambiguous(ddl, sql);
-        StoredSql stored = new StoredSql(sql, Stream.concat(dependencies(references, ddl.names().catalog()).stream(), rewriter.uses.stream()).toList());
+        StoredSql stored = new StoredSql(
+                sql,
+                Stream.concat(dependencies(references, ddl.names().catalog()).stream(), rewriter.uses.stream())
+                        .toList());
         Set<SchemaObject> used = new HashSet<>();
         lockTransitively(ddl, stored, used);
         ObjectName name = ddl.nameForCreate(
@@ -133,7 +136,10 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
                         .forEach(column -> addresses.add(ObjectAddress.column(relation, column)));
             }
         });
-        references.groupedByKey().forEach(table -> addresses.add(ObjectAddress.index(table.primaryKeyIndex()).as(ObjectKind.CONSTRAINT)));
+        references
+                .groupedByKey()
+                .forEach(table -> addresses.add(
+                        ObjectAddress.index(table.primaryKeyIndex()).as(ObjectKind.CONSTRAINT)));
         return addresses;
     }
 

@@ -197,7 +197,9 @@ public record DdlContext(SessionControl session, StatementScope scope) {
      */
     StoredSql store(Expression expression, ObjectName table, @Nullable TableDef row, BindContext bound) {
         StoredSql sql = ObjectReferences.inRowExpression(expression, row, bound.names(), bound.coercer());
-        for (SchemaObject object : sql.uses().stream().flatMap(used -> Stream.ofNullable(bound.names().catalog().object(used.id()))).toList()) {
+        for (SchemaObject object : sql.uses().stream()
+                .flatMap(used -> Stream.ofNullable(bound.names().catalog().object(used.id())))
+                .toList()) {
             if (object.name().isTemporary() && !table.isTemporary()) {
                 throw StatementErrors.unsupported("using a temporary object in a permanent table", expression);
             }
@@ -211,5 +213,4 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         TypeDef.usedBy(List.of(type)).forEach(used -> schema().lock(used, LockMode.ACCESS_SHARE));
         return type;
     }
-
 }

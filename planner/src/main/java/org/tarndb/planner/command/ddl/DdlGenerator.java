@@ -150,7 +150,7 @@ public final class DdlGenerator {
 
     String addForeignKey(TableDef table, ForeignKeyDef key) {
         TableDef parent = requireNonNull(catalog.table(key.referencedTableId()));
-        
+
         return addConstraint(table, key.name()) + "FOREIGN KEY " + columns(table, key.columns())
                 + " REFERENCES " + name(parent) + " " + columns(parent, parent.referencedColumns(key))
                 + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate())

@@ -31,7 +31,13 @@ import org.tarndb.txn.sequence.Sequences;
 /** The statements that recreate a set of objects, in an order that the catalog's dependency graph determines. */
 public final class DdlScript {
     /** The groups of statements that follow the CREATE statements, in the order of a dump. */
-    enum Section { OWNED_BY, DEFERRED, OPTIONS, ROWS, POSITIONS }
+    enum Section {
+        OWNED_BY,
+        DEFERRED,
+        OPTIONS,
+        ROWS,
+        POSITIONS
+    }
 
     final Catalog catalog;
     final DdlGenerator ddl;
@@ -58,7 +64,8 @@ public final class DdlScript {
 
     /** Sorts by kind and name, so that the script does not depend on the order of creation. */
     private static List<SchemaObject> sorted(Stream<SchemaObject> objects) {
-        return objects.sorted(Comparator.comparing((SchemaObject object) -> object.kind().hasRows())
+        return objects.sorted(Comparator.comparing(
+                                (SchemaObject object) -> object.kind().hasRows())
                         .thenComparing(object -> object.kind() == ObjectKind.SEQUENCE)
                         .thenComparing(SchemaObject::kind)
                         .thenComparing(DdlGenerator::name))
@@ -75,7 +82,9 @@ public final class DdlScript {
     }
 
     private static Stream<SchemaObject> withSequences(Catalog catalog, List<SchemaObject> relations) {
-        return Stream.concat(relations.stream().map(relation -> catalog.containerOf(ObjectAddress.of(relation))), relations.stream().flatMap(relation -> catalog.sequencesOf(relation).stream()));
+        return Stream.concat(
+                relations.stream().map(relation -> catalog.containerOf(ObjectAddress.of(relation))),
+                relations.stream().flatMap(relation -> catalog.sequencesOf(relation).stream()));
     }
 
     /** Behaves like {@link #ofDatabase} for some tables or views, but omits everything that they merely depend on. */
@@ -89,7 +98,10 @@ public final class DdlScript {
 
     /** Returns the script for all permanent objects. A COPY statement marks the place of each table's rows. */
     public static List<String> ofDatabase(Catalog catalog, Sequences sequences) {
-        DdlScript script = new DdlScript(catalog, catalog.objects().stream().filter(object -> !object.name().isTemporary()), sequences);
+        DdlScript script = new DdlScript(
+                catalog,
+                catalog.objects().stream().filter(object -> !object.name().isTemporary()),
+                sequences);
         for (String schema : catalog.schemas()) {
             if (!schema.equals(Catalog.DEFAULT_SCHEMA) && !SearchPath.isTemporary(schema)) {
                 script.statements.add("CREATE SCHEMA " + quote(schema));
@@ -137,8 +149,10 @@ public final class DdlScript {
             if (check.validated() && !mayCloseCycle(check.condition())) {
                 inline.add(clause);
             } else {
-                defer(ObjectAddress.of(ObjectKind.CONSTRAINT, object.id(), check.id()),
-                        "ALTER " + object.kind() + " " + DdlGenerator.name(object) + " ADD " + clause + (check.validated() ? "" : " NOT VALID"));
+                defer(
+                        ObjectAddress.of(ObjectKind.CONSTRAINT, object.id(), check.id()),
+                        "ALTER " + object.kind() + " " + DdlGenerator.name(object) + " ADD " + clause
+                                + (check.validated() ? "" : " NOT VALID"));
             }
         }
         return inline;
@@ -152,7 +166,9 @@ public final class DdlScript {
 
     private void addContent(Section... included) {
         Set<SchemaObject> visited = new HashSet<>();
-        objects.stream().filter(object -> creates.containsKey(object.id())).forEach(object -> addCreate(object, visited));
+        objects.stream()
+                .filter(object -> creates.containsKey(object.id()))
+                .forEach(object -> addCreate(object, visited));
         Stream.of(included).forEach(this::addSection);
         statements.addAll(activeKeys.values());
         statements.addAll(buildingKeys.values());
@@ -166,8 +182,11 @@ public final class DdlScript {
     private void addCreate(SchemaObject object, Set<SchemaObject> visited) {
         if (objects.contains(object) && visited.add(object)) {
             sorted(catalog.dependenciesOf(object).stream()
-                            .filter(edge -> edge.type() != Dependency.Type.AUTOMATIC && !separate.contains(edge.dependent()))
-                            .flatMap(edge -> Stream.ofNullable(catalog.object(edge.referenced().id()))).distinct())
+                            .filter(edge ->
+                                    edge.type() != Dependency.Type.AUTOMATIC && !separate.contains(edge.dependent()))
+                            .flatMap(edge -> Stream.ofNullable(
+                                    catalog.object(edge.referenced().id())))
+                            .distinct())
                     .forEach(referenced -> addCreate(referenced, visited));
             Stream.ofNullable(creates.get(object.id())).forEach(statements::add);
         }

@@ -53,14 +53,18 @@ public final class EnumCommands {
     }
 
     /** Renames a label in the type and in all stored SQL. The SQL is bound to find out which literals are labels. */
-    private static void renameValue(DdlContext ddl, RenameEnumValue node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
+    private static void renameValue(
+            DdlContext ddl, RenameEnumValue node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
         TypeDef type = lock(ddl, node.name());
         TypeDef renamed = new TypeDef(type.definition().withRenamedLabel(node.label(), node.newLabel()));
         List<SchemaObject> users = ddl.renames().lockUsersOf(type);
-        List<QueryPlanner> before = users.stream().map(user -> planners.apply(ddl.scope().view(), ddl.session().context())).toList();
+        List<QueryPlanner> before = users.stream()
+                .map(user -> planners.apply(ddl.scope().view(), ddl.session().context()))
+                .toList();
         ddl.schema().replaceObject(renamed);
         for (int i = 0; i < users.size(); i++) {
-            ObjectHandler.of(users.get(i)).rewriteBound(ddl, users.get(i), before.get(i), coercer -> new LabelRewriter(coercer, renamed));
+            ObjectHandler.of(users.get(i))
+                    .rewriteBound(ddl, users.get(i), before.get(i), coercer -> new LabelRewriter(coercer, renamed));
         }
     }
 

@@ -58,7 +58,8 @@ final class IndexShapeBuilder {
         return new IndexShape(columns(node), node.unique())
                 .withNullsDistinct(node.nullsDistinct())
                 .withIncluded(included(node))
-                .withPredicate(node.where() == null ? null : predicate(node.where())).withUses(uses);
+                .withPredicate(node.where() == null ? null : predicate(node.where()))
+                .withUses(uses);
     }
 
     private List<IndexColumn> columns(CreateIndex node) {
@@ -134,7 +135,8 @@ final class IndexShapeBuilder {
 
     /** Compiles an expression into the shared cache and returns its normalized text. */
     private String compile(Expression node, RowExpressionBinder binder) {
-        StoredSql sql = ObjectReferences.inRowExpression(node, table, NameResolver.ofTypes(table.columns()), binder.coercer());
+        StoredSql sql =
+                ObjectReferences.inRowExpression(node, table, NameResolver.ofTypes(table.columns()), binder.coercer());
         new RowExpressionService().compile(table, sql.text());
         uses.addAll(sql.uses());
         return sql.text();

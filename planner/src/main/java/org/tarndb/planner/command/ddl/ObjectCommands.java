@@ -57,7 +57,9 @@ public final class ObjectCommands {
 
     static void drop(DdlContext ddl, Drop node) {
         ddl.drop(
-                node.names().stream().flatMap(name -> Stream.ofNullable(lockToDrop(ddl, name, node))).toList(),
+                node.names().stream()
+                        .flatMap(name -> Stream.ofNullable(lockToDrop(ddl, name, node)))
+                        .toList(),
                 node.behavior() == DropBehavior.CASCADE);
     }
 
@@ -68,7 +70,9 @@ public final class ObjectCommands {
             return object == null ? null : ObjectAddress.of(object);
         }
         // PostgreSQL has no index for a foreign key, so IF EXISTS must skip it.
-        boolean exists = node.type() == ObjectType.SCHEMA ? names.catalog().schemas().contains(schemaName(name)) : names.catalog().isNameInUse(names.resolveIndex(name));
+        boolean exists = node.type() == ObjectType.SCHEMA
+                ? names.catalog().schemas().contains(schemaName(name))
+                : names.catalog().isNameInUse(names.resolveIndex(name));
         if (!exists && node.ifExists()) {
             ddl.skipMissing(node.type(), name.last().text());
             return null;
@@ -77,14 +81,18 @@ public final class ObjectCommands {
             return ObjectAddress.schema(schemaName(name));
         }
         IndexDef index = index(names, name);
-        return ObjectAddress.index(index.id() == ForeignKeyDef.PRIMARY_KEY ? index : ddl.schema().indexes().lockIndex(names.resolveIndex(name), LockMode.ROW_EXCLUSIVE));
+        return ObjectAddress.index(
+                index.id() == ForeignKeyDef.PRIMARY_KEY
+                        ? index
+                        : ddl.schema().indexes().lockIndex(names.resolveIndex(name), LockMode.ROW_EXCLUSIVE));
     }
 
     /** Looks up an index, which may be that of a primary key. */
     private static IndexDef index(NameResolver names, QualifiedName name) {
         for (ObjectAddress address : names.catalog().find(Namespace.RELATION, names.resolveIndex(name))) {
             if (address.kind() == ObjectKind.INDEX && address.part() == ForeignKeyDef.PRIMARY_KEY) {
-                return Objects.requireNonNull(names.catalog().table(address.id())).primaryKeyIndex();
+                return Objects.requireNonNull(names.catalog().table(address.id()))
+                        .primaryKeyIndex();
             }
         }
         return names.requireIndex(name);
@@ -141,8 +149,7 @@ public final class ObjectCommands {
     private static void moveIfNeeded(DdlContext ddl, SchemaObject object, String schema) {
         SchemaObject current = ddl.catalog().object(object.id());
         if (current != null && !current.name().schema().equals(schema)) {
-            ddl.renames()
-                    .rename(current, new ObjectName(schema, current.name().name()));
+            ddl.renames().rename(current, new ObjectName(schema, current.name().name()));
         }
     }
 
@@ -168,7 +175,9 @@ public final class ObjectCommands {
         IndexDef index = index(names, node.name());
         if (index.id() == ForeignKeyDef.PRIMARY_KEY) {
             TableDef table = Objects.requireNonNull(names.catalog().table(index.tableId()));
-            ddl.schema().constraints().renameConstraint(table, name.name(), node.target().text());
+            ddl.schema()
+                    .constraints()
+                    .renameConstraint(table, name.name(), node.target().text());
         } else {
             ddl.schema().indexes().renameIndex(name, node.target().text());
         }

@@ -14,13 +14,15 @@ import org.tarndb.storage.catalog.SchemaObject;
 interface ObjectHandler<T extends SchemaObject> {
     @SuppressWarnings("unchecked") // Each kind has one class of definition.
     static <T extends SchemaObject> ObjectHandler<T> of(T object) {
-        return (ObjectHandler<T>) switch (object.kind()) {
-            case TABLE -> new TableHandler();
-            case VIEW -> new ViewHandler();
-            case SEQUENCE -> new SequenceHandler();
-            case TYPE -> new TypeHandler();
-            case SCHEMA, DATABASE, INDEX, COLUMN, CONSTRAINT, DEFAULT, PUBLISHED_TABLE -> throw new IllegalArgumentException(object.kind() + " is not a schema object");
-        };
+        return (ObjectHandler<T>)
+                switch (object.kind()) {
+                    case TABLE -> new TableHandler();
+                    case VIEW -> new ViewHandler();
+                    case SEQUENCE -> new SequenceHandler();
+                    case TYPE -> new TypeHandler();
+                    case SCHEMA, DATABASE, INDEX, COLUMN, CONSTRAINT, DEFAULT, PUBLISHED_TABLE ->
+                        throw new IllegalArgumentException(object.kind() + " is not a schema object");
+                };
     }
 
     /** Changes the name or the schema of a locked object. The caller updates the SQL that refers to it. */

@@ -58,7 +58,8 @@ class ObjectReferences implements SqlRewriter {
     }
 
     /** Returns the stored form of an expression. Its columns lose their qualifiers, so that the table can be renamed. */
-    static StoredSql inRowExpression(Expression expression, @Nullable TableDef row, NameResolver names, Coercer coercer) {
+    static StoredSql inRowExpression(
+            Expression expression, @Nullable TableDef row, NameResolver names, Coercer coercer) {
         ObjectReferences references = new ObjectReferences(names, coercer) {
             @Override
             public QualifiedName column(QualifiedName name) {

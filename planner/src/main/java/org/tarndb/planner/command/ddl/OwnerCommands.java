@@ -45,8 +45,7 @@ public final class OwnerCommands {
                     .withHint("Change the owner of its table instead.");
         }
         setOwner(ddl, address, owner);
-        ddl.catalog().sequencesOf(object)
-                .forEach(sequence -> setOwner(ddl, ObjectAddress.of(sequence), owner));
+        ddl.catalog().sequencesOf(object).forEach(sequence -> setOwner(ddl, ObjectAddress.of(sequence), owner));
     }
 
     /** Checks the ownership again under the lock, so that a former owner cannot undo a concurrent transfer. */

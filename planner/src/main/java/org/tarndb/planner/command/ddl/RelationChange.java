@@ -93,5 +93,4 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
             }
         });
     }
-
 }

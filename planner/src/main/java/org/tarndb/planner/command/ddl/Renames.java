@@ -20,7 +20,9 @@ record Renames(DdlContext ddl) {
     List<SchemaObject> lockUsersOf(SchemaObject object) {
         List<SchemaObject> users = new ArrayList<>(ddl.catalog().usersOf(ObjectAddress.of(object)));
         // An identity column names its sequence, but the dependency points the other way.
-        Stream.ofNullable(ddl.catalog().ownerOf(ObjectAddress.of(object))).map(ddl.catalog()::containerOf).forEach(users::add);
+        Stream.ofNullable(ddl.catalog().ownerOf(ObjectAddress.of(object)))
+                .map(ddl.catalog()::containerOf)
+                .forEach(users::add);
         users.forEach(ddl.schema()::lock);
         return users.stream().distinct().map(ddl::current).toList();
     }
@@ -43,18 +45,22 @@ record Renames(DdlContext ddl) {
     /** Renames a column of a locked table or view. */
     void renameColumn(SchemaObject relation, int ordinal, String newName) {
         ColumnDef column = relation.columns().get(ordinal);
-        viewsUsing(ObjectAddress.column(relation, ordinal)).forEach(view -> RelationChange.rejectFieldSelection(view, column.name()));
+        viewsUsing(ObjectAddress.column(relation, ordinal))
+                .forEach(view -> RelationChange.rejectFieldSelection(view, column.name()));
         if (relation instanceof ViewDef view) {
             List<ColumnDef> columns = new ArrayList<>(view.columns());
             columns.set(ordinal, column.withName(newName));
             ddl.schema().replaceObject(view.withColumns(columns));
         } else {
-            StoredExpressions.rewrite(ddl.schema(), (TableDef) relation, ordinal, column.withName(newName), new SqlRewriter() {
-                @Override
-                public QualifiedName column(QualifiedName name) {
-                    return name.last().text().equals(column.name()) ? QualifiedName.of(Identifiers.of(newName)) : name;
-                }
-            });
+            StoredExpressions.rewrite(
+                    ddl.schema(), (TableDef) relation, ordinal, column.withName(newName), new SqlRewriter() {
+                        @Override
+                        public QualifiedName column(QualifiedName name) {
+                            return name.last().text().equals(column.name())
+                                    ? QualifiedName.of(Identifiers.of(newName))
+                                    : name;
+                        }
+                    });
         }
         updateViews(relation);
     }
@@ -68,6 +74,9 @@ record Renames(DdlContext ddl) {
     }
 
     private List<ViewDef> viewsUsing(ObjectAddress address) {
-        return ddl.catalog().usersOf(address).stream().filter(ViewDef.class::isInstance).map(ViewDef.class::cast).toList();
+        return ddl.catalog().usersOf(address).stream()
+                .filter(ViewDef.class::isInstance)
+                .map(ViewDef.class::cast)
+                .toList();
     }
 }

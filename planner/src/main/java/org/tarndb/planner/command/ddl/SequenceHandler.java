@@ -21,21 +21,29 @@ final class SequenceHandler implements ObjectHandler<SequenceDef> {
     public void rewrite(DdlContext ddl, SequenceDef sequence, SqlRewriter rewriter) {}
 
     @Override
-    public void rewriteBound(DdlContext ddl, SequenceDef sequence, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {}
+    public void rewriteBound(
+            DdlContext ddl, SequenceDef sequence, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {}
 
     @Override
     public void dump(SequenceDef sequence, DdlScript script) {
         String name = DdlGenerator.name(sequence);
         if (!sequence.isIdentityIn(script.catalog)) {
-            script.create(sequence, "CREATE SEQUENCE " + name + " AS " + sequence.options().type() + DdlGenerator.sequenceOptions(sequence.options()));
+            script.create(
+                    sequence,
+                    "CREATE SEQUENCE " + name + " AS " + sequence.options().type()
+                            + DdlGenerator.sequenceOptions(sequence.options()));
             if (sequence.owner() != null) {
-                script.add(DdlScript.Section.OWNED_BY, "ALTER SEQUENCE " + name + " OWNED BY " + script.ddl.address(sequence.owner()));
+                script.add(
+                        DdlScript.Section.OWNED_BY,
+                        "ALTER SEQUENCE " + name + " OWNED BY " + script.ddl.address(sequence.owner()));
             }
         }
         if (script.sequences != null) {
             // The position is read after the read snapshot was taken, so it covers every value in the rows.
             SequencePosition position = script.sequences.position(sequence);
-            script.add(DdlScript.Section.POSITIONS, "SELECT setval(" + quoteLiteral(name) + ", " + position.value() + ", " + position.called() + ")");
+            script.add(
+                    DdlScript.Section.POSITIONS,
+                    "SELECT setval(" + quoteLiteral(name) + ", " + position.value() + ", " + position.called() + ")");
         }
     }
 }

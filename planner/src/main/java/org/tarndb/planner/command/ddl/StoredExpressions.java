@@ -81,9 +81,8 @@ final class StoredExpressions {
     private static void rewrite(
             SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, Rewriters rewriters) {
         UnaryOperator<String> rewrite = sql -> rewriters.rewrite(sql, -1);
-        List<CheckDef> checks = table.checks().stream()
-                .map(check -> check.rewrite(rewrite))
-                .toList();
+        List<CheckDef> checks =
+                table.checks().stream().map(check -> check.rewrite(rewrite)).toList();
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();
         table.indexes().forEach(index -> shapes.put(index.id(), index.shape().withExpressions(rewrite)));
         TableDef current =
@@ -91,7 +90,7 @@ final class StoredExpressions {
         for (int i = 0; i < current.columns().size(); i++) {
             ColumnDef column = current.columns().get(i);
             if (column.expression() != null) {
- String sql = rewriters.rewrite(column.expression().text(), i);
+                String sql = rewriters.rewrite(column.expression().text(), i);
                 current = schema.alterTable(
                         current,
                         new TableAlteration.ChangeColumn(

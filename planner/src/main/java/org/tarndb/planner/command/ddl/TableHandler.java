@@ -31,8 +31,13 @@ final class TableHandler implements ObjectHandler<TableDef> {
     }
 
     @Override
-    public void rewriteBound(DdlContext ddl, TableDef table, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
-        StoredExpressions.rewriteBound(ddl, table, planner.context().names().catalog(), (coercer, expression, column) -> rewriters.apply(coercer));
+    public void rewriteBound(
+            DdlContext ddl, TableDef table, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
+        StoredExpressions.rewriteBound(
+                ddl,
+                table,
+                planner.context().names().catalog(),
+                (coercer, expression, column) -> rewriters.apply(coercer));
     }
 
     @Override
@@ -42,7 +47,10 @@ final class TableHandler implements ObjectHandler<TableDef> {
         for (ColumnDef column : table.columns()) {
             StoredSql value = column.generation() == ColumnDef.Generation.NONE ? column.expression() : null;
             if (value != null && DdlScript.mayCloseCycle(value)) {
-                script.defer(ObjectAddress.column(table, column.name()).as(ObjectKind.DEFAULT), "ALTER TABLE " + name + " ALTER " + quote(column.name()) + " SET" + DdlGenerator.defaultClause(value.text()));
+                script.defer(
+                        ObjectAddress.column(table, column.name()).as(ObjectKind.DEFAULT),
+                        "ALTER TABLE " + name + " ALTER " + quote(column.name()) + " SET"
+                                + DdlGenerator.defaultClause(value.text()));
                 columns.add(column.withDefault(null));
             } else {
                 columns.add(column);
@@ -50,17 +58,25 @@ final class TableHandler implements ObjectHandler<TableDef> {
         }
         script.create(table, script.ddl.createTable(table, columns, script.inlineChecks(table, table.checks())));
         if (!table.options().isEmpty()) {
-            script.add(DdlScript.Section.OPTIONS, "ALTER TABLE " + name + DdlGenerator.options(" SET ", table.options()));
+            script.add(
+                    DdlScript.Section.OPTIONS, "ALTER TABLE " + name + DdlGenerator.options(" SET ", table.options()));
         }
-        List<ColumnDef> stored = columns.stream().filter(column -> !column.isGenerated()).toList();
-        script.add(DdlScript.Section.ROWS, "COPY " + name + (stored.isEmpty() ? "" : " " + DdlGenerator.columnNames(stored.stream())) + " FROM stdin");
+        List<ColumnDef> stored =
+                columns.stream().filter(column -> !column.isGenerated()).toList();
+        script.add(
+                DdlScript.Section.ROWS,
+                "COPY " + name + (stored.isEmpty() ? "" : " " + DdlGenerator.columnNames(stored.stream()))
+                        + " FROM stdin");
         for (IndexDef index : table.indexes()) {
             if (!index.isReplacement() && !index.isOwnedByForeignKey()) {
                 script.addKey(ObjectAddress.index(index), index.isActive(), DdlGenerator.createIndex(table, index));
             }
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
-            script.addKey(ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), key.id()), key.isActive(), script.ddl.addForeignKey(table, key));
+            script.addKey(
+                    ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), key.id()),
+                    key.isActive(),
+                    script.ddl.addForeignKey(table, key));
         }
     }
 }

@@ -19,10 +19,14 @@ final class TypeHandler implements ObjectHandler<TypeDef> {
     public void rewrite(DdlContext ddl, TypeDef type, SqlRewriter rewriter) {}
 
     @Override
-    public void rewriteBound(DdlContext ddl, TypeDef type, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {}
+    public void rewriteBound(
+            DdlContext ddl, TypeDef type, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {}
 
     @Override
     public void dump(TypeDef type, DdlScript script) {
-        script.create(type, "CREATE TYPE " + DdlGenerator.name(type) + " AS ENUM " + DdlGenerator.list(type.definition().labels().stream().map(SqlPrinter::quoteLiteral)));
+        script.create(
+                type,
+                "CREATE TYPE " + DdlGenerator.name(type) + " AS ENUM "
+                        + DdlGenerator.list(type.definition().labels().stream().map(SqlPrinter::quoteLiteral)));
     }
 }

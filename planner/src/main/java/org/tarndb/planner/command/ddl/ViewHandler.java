@@ -23,14 +23,20 @@ final class ViewHandler implements ObjectHandler<ViewDef> {
     }
 
     @Override
-    public void rewriteBound(DdlContext ddl, ViewDef view, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
+    public void rewriteBound(
+            DdlContext ddl, ViewDef view, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
         Query query = (Query) new SqlParser().parse(view.sql());
         planner.context().inStoredSql(() -> planner.plan(query));
-        ddl.schema().replaceObject(view.withSql(SqlPrinter.rewrite(query, rewriters.apply(planner.context().coercer()))));
+        ddl.schema()
+                .replaceObject(view.withSql(SqlPrinter.rewrite(
+                        query, rewriters.apply(planner.context().coercer()))));
     }
 
     @Override
     public void dump(ViewDef view, DdlScript script) {
-        script.create(view, "CREATE VIEW " + DdlGenerator.name(view) + " " + DdlGenerator.columnNames(view.columns().stream()) + " AS\n    " + view.sql());
+        script.create(
+                view,
+                "CREATE VIEW " + DdlGenerator.name(view) + " " + DdlGenerator.columnNames(view.columns().stream())
+                        + " AS\n    " + view.sql());
     }
 }

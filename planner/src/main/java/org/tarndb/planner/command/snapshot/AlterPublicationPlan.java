@@ -97,7 +97,8 @@ public record AlterPublicationPlan(
     public @Nullable Rows run(SessionControl session) {
 
         session.write(scope -> scope.schema()
-                .publications().alter(
+                .publications()
+                .alter(
                         name,
                         publication -> apply(
                                 publication, session.context(), scope.view().catalog())));

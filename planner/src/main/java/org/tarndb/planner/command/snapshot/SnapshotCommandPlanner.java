@@ -283,7 +283,8 @@ public final class SnapshotCommandPlanner {
                     provider.checkExpirable(location);
                 }
                 scope.schema()
-                        .publications().create(new PublicationSpec(
+                        .publications()
+                        .create(new PublicationSpec(
                                 name,
                                 published,
                                 location.uri(),

@@ -72,7 +72,9 @@ final class ObjectFunctions implements FunctionLibrary {
         d.setReturning(
                         "pg_identify_object(classid oid, objid oid, objsubid integer) -> table(type text, schema text, name text, identity text)",
                         "Kind and names of an object in `pg_depend`.",
-                        a -> List.<Object[]>of(names(a).identify(new PgObjects.Location(a.integer(0), a.integer(1), a.integer(2)))).iterator())
+                        a -> List.<Object[]>of(names(a).identify(
+                                                new PgObjects.Location(a.integer(0), a.integer(1), a.integer(2))))
+                                .iterator())
                 .stable();
         d.setReturning(
                 "pg_get_keywords() -> table(word text, catcode text, catdesc text)",

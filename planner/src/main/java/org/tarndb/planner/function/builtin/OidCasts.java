@@ -64,11 +64,15 @@ record OidCasts(OidAlias alias, PgNames names) {
             case REGROLE ->
                 Optional.ofNullable(objects.user(oid)).map(UserDef::name).map(Identifiers::quote);
             case REGPROC -> PgFunctions.nameOf(oid);
-            case REGPROCEDURE -> PgFunctions.nameOf(oid).map(name -> { throw unsupportedSignature(); });
+            case REGPROCEDURE ->
+                PgFunctions.nameOf(oid).map(name -> {
+                    throw unsupportedSignature();
+                });
         };
     }
 
     private static TarnException unsupportedSignature() {
-        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "the signatures of built-in functions are not supported");
+        return new TarnException(
+                ErrorCode.FEATURE_NOT_SUPPORTED, "the signatures of built-in functions are not supported");
     }
 }

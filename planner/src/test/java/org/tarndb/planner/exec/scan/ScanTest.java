@@ -76,9 +76,7 @@ class ScanTest {
     private TableDef table(SqlType type, boolean descending, boolean nullsFirst, List<@Nullable Object> values) {
         execute(statement -> {
             if (statement.view().catalog().table(NAME) != null) {
-                statement
-                        .schema()
-                        .drop(statement.view().catalog().find(Namespace.RELATION, NAME), false);
+                statement.schema().drop(statement.view().catalog().find(Namespace.RELATION, NAME), false);
             }
             return true;
         });
@@ -94,7 +92,8 @@ class ScanTest {
                             "t_pk",
                             List.of()));
             statement
-                    .schema().indexes()
+                    .schema()
+                    .indexes()
                     .createIndex(
                             table,
                             new IndexSpec("t_v", List.of(new IndexColumn(1, descending, nullsFirst)), false, false));
