@@ -11,12 +11,13 @@ public final class Keywords {
 
     private static final IntervalSet NON_RESERVED =
             TarnParser._ATN.nextTokens(TarnParser._ATN.ruleToStartState[TarnParser.RULE_nonReserved]);
+    private static final SortedSet<String> RESERVED = words(true);
 
     private Keywords() {}
 
     /** Returns the keywords that must be quoted to be used as identifiers, in upper case. */
     public static SortedSet<String> reserved() {
-        return words(true);
+        return RESERVED;
     }
 
     /** Returns the keywords that can be used as unquoted identifiers, in upper case. */

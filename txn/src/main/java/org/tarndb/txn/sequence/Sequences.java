@@ -1,5 +1,6 @@
 package org.tarndb.txn.sequence;
 
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -64,8 +65,7 @@ public final class Sequences {
             counters.clear();
             DatabaseVersion version = pipeline.tip();
             for (SequenceDef sequence : version.catalog().objects(SequenceDef.class)) {
-                long id = sequence.counterId();
-                counters.put(id, new Counter(id, storedPosition(version, sequence), null));
+                counters.put(sequence.counterId(), new Counter(sequence, storedPosition(version, sequence), null));
             }
             hasStalePositions = true;
         } finally {
@@ -85,12 +85,12 @@ public final class Sequences {
     public void register(SequenceDef sequence, TransactionId creator) {
         countersLock.lock();
         try {
-            // The removal scans all sequences, so its cost is spread over a proportional number of registrations.
+            // The removal visits all counters, so its cost is spread over a proportional number of registrations.
             if (++registrations > counters.size() / 4) {
                 registrations = 0;
                 removeUnreachable();
             }
-            counters.computeIfAbsent(sequence.counterId(), id -> new Counter(id, initialPosition(sequence), creator));
+            counters.computeIfAbsent(sequence.counterId(), id -> new Counter(sequence, initialPosition(sequence), creator));
         } finally {
             countersLock.unlock();
         }
@@ -101,13 +101,10 @@ public final class Sequences {
         // Transactions are listed first: one that ends afterwards has already prepared its version.
         Set<TransactionId> active = new HashSet<>();
         pipeline.activeTransactions().forEach(transaction -> active.add(transaction.id()));
-        Set<Long> used = new HashSet<>();
-        for (DatabaseVersion version : pipeline.openVersions()) {
-            version.catalog().objects(SequenceDef.class).forEach(sequence -> used.add(sequence.counterId()));
-        }
+        Collection<DatabaseVersion> versions = pipeline.openVersions();
         if (counters.values()
-                .removeIf(counter ->
-                        !used.contains(counter.id) && (counter.creator == null || !active.contains(counter.creator)))) {
+                .removeIf(counter -> (counter.creator == null || !active.contains(counter.creator))
+                        && versions.stream().noneMatch(counter::isUsedIn))) {
             hasStalePositions = true;
         }
     }
@@ -231,6 +228,7 @@ public final class Sequences {
     private final class Counter {
         private final ReentrantLock lock = new ReentrantLock();
         private final long id;
+        private final long sequenceId;
         private final @Nullable TransactionId creator;
         private SequencePosition position;
         private long blockSize = MIN_BLOCK_SIZE;
@@ -243,10 +241,15 @@ public final class Sequences {
         /** The position that takes effect if the reservation is confirmed, or null unless it is a move. */
         private @Nullable SequencePosition target;
 
-        Counter(long id, SequencePosition position, @Nullable TransactionId creator) {
-            this.id = id;
+        Counter(SequenceDef sequence, SequencePosition position, @Nullable TransactionId creator) {
+            this.id = sequence.counterId();
+            this.sequenceId = sequence.id();
             this.position = position;
             this.creator = creator;
+        }
+
+        boolean isUsedIn(DatabaseVersion version) {
+            return version.catalog().object(sequenceId) instanceof SequenceDef sequence && sequence.counterId() == id;
         }
 
         /** Returns null if the next value is in a confirmed block, and otherwise the commit to wait for. */
