@@ -95,8 +95,10 @@ class RandomDdlTest {
             DROP SCHEMA $S
             """.lines().toList();
 
-    private static final String RELATIONS = "SELECT nspname || '.' || relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid >= 16384 AND nspname <> 'pg_toast' AND relkind::text IN ";
-    private static final String TYPES = "SELECT nspname || '.' || typname FROM pg_type t JOIN pg_namespace n ON n.oid = typnamespace WHERE t.oid >= 16384 AND typtype::text IN ";
+    private static final String RELATIONS =
+            "SELECT nspname || '.' || relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid >= 16384 AND nspname <> 'pg_toast' AND relkind::text IN ";
+    private static final String TYPES =
+            "SELECT nspname || '.' || typname FROM pg_type t JOIN pg_namespace n ON n.oid = typnamespace WHERE t.oid >= 16384 AND typtype::text IN ";
 
     /** The objects that both systems have, each with its location in {@code pg_depend} and a description. */
     private static final String OBJECTS = """
@@ -160,7 +162,7 @@ class RandomDdlTest {
         history.append(sql).append("; -- ").append(outcome).append('\n');
         assertFalse(outcome.startsWith("XX"), history::toString);
         if (postgres == null || outcome.startsWith("0A000")) {
- return outcome.equals("ok");
+            return outcome.equals("ok");
         }
         String expected = execute(postgres, sql);
         if (sql.contains("DROP ")) {
@@ -169,10 +171,10 @@ class RandomDdlTest {
             assertEquals(expected.startsWith("ok"), outcome.startsWith("ok"), () -> history + expected);
         }
         if (outcome.equals("ok")) {
- assertSame(describe(postgres), describe(tarn));
- }
- return outcome.equals("ok");
- }
+            assertSame(describe(postgres), describe(tarn));
+        }
+        return outcome.equals("ok");
+    }
 
     private void assertSame(Collection<String> expected, Collection<String> actual) {
         assertEquals(
@@ -223,7 +225,7 @@ class RandomDdlTest {
         while (placeholder.find()) {
             List<String> choices = switch (placeholder.group(1)) {
                 case "n" -> List.of("n" + ++names);
-                
+
                 case "s" -> query(tarn, "SELECT nspname FROM pg_namespace WHERE oid >= 16384 OR oid = 2200");
                 case "S" -> query(tarn, "SELECT nspname FROM pg_namespace WHERE oid >= 16384");
                 case "t" -> query(tarn, RELATIONS + "('r')");
@@ -234,8 +236,13 @@ class RandomDdlTest {
                 case "i" -> query(tarn, RELATIONS + "('i')");
                 case "e" -> query(tarn, TYPES + "('e')");
                 case "y" -> query(tarn, TYPES + "('e', 'd')");
-                case "c" -> query(tarn, "SELECT attname FROM pg_attribute WHERE attnum > 0 AND NOT attisdropped AND attrelid = '" + relation + "'::regclass");
-                default -> query(tarn, "SELECT conname FROM pg_constraint WHERE conrelid = '" + relation + "'::regclass");
+                case "c" ->
+                    query(
+                            tarn,
+                            "SELECT attname FROM pg_attribute WHERE attnum > 0 AND NOT attisdropped AND attrelid = '"
+                                    + relation + "'::regclass");
+                default ->
+                    query(tarn, "SELECT conname FROM pg_constraint WHERE conrelid = '" + relation + "'::regclass");
             };
             if (choices.isEmpty()) {
                 return null;
@@ -253,12 +260,17 @@ class RandomDdlTest {
             statement.execute(sql);
             return "ok";
         } catch (SQLException e) {
-            return e.getSQLState() + " " + matches("(?m)^\\s*(?:Detail: )?(.*) depends on", String.valueOf(e.getMessage()));
+            return e.getSQLState() + " "
+                    + matches("(?m)^\\s*(?:Detail: )?(.*) depends on", String.valueOf(e.getMessage()));
         }
     }
 
     private static Set<String> matches(String regex, String text) {
-        return new TreeSet<>(Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList());
+        return new TreeSet<>(Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList());
     }
 
     private static List<String> query(Connection connection, String sql) throws SQLException {

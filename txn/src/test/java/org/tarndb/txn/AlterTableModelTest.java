@@ -81,8 +81,10 @@ class AlterTableModelTest {
                 transaction.execute(
                         "CREATE INDEX",
                         Cancellation.never(),
-                        statement ->
-                                statement.schema().indexes().createIndex(table(transaction), TestDatabase.indexOnB("I", false)));
+                        statement -> statement
+                                .schema()
+                                .indexes()
+                                .createIndex(table(transaction), TestDatabase.indexOnB("I", false)));
                 transaction.commit();
             });
             for (int i = 0; i < 25; i++) {

@@ -428,7 +428,8 @@ class AlterTableTest {
             transaction.execute(
                     "CREATE INDEX",
                     Cancellation.never(),
-                    statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+                    statement ->
+                            statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
             transaction.commit();
         });
         db.load(1, 0);

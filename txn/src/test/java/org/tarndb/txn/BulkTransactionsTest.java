@@ -306,7 +306,9 @@ class BulkTransactionsTest {
     void replicatesTruncationAndSpilledChanges() {
         try (SimulatedCluster cluster = new SimulatedCluster(OPTIONS, BuildOptions.DEFAULT)) {
             cluster.write((node, load) -> {
-                execute(load, scope -> scope.schema().indexes().createIndex(node.table(), TestDatabase.indexOnB("I", true)));
+                execute(
+                        load,
+                        scope -> scope.schema().indexes().createIndex(node.table(), TestDatabase.indexOnB("I", true)));
                 rows(0, 500).keySet().forEach(a -> node.insert(load, a, a));
             });
             cluster.assertRows(rows(0, 500));

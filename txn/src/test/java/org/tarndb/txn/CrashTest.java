@@ -63,7 +63,8 @@ class CrashTest {
                 transaction.execute(
                         "CREATE INDEX",
                         Cancellation.never(),
-                        statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("K", true)));
+                        statement ->
+                                statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("K", true)));
                 db.insert(transaction, 5, 50L);
             }),
             db -> write(

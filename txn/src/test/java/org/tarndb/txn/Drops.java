@@ -33,6 +33,8 @@ public final class Drops {
 
     public static void constraint(SchemaEditor schema, TableDef table, String name, boolean cascade) {
         schema.lock(table);
-        schema.drop(List.of(requireNonNull(schema.latestCatalog().findPart(table.id(), Namespace.CONSTRAINT, name))), cascade);
+        schema.drop(
+                List.of(requireNonNull(schema.latestCatalog().findPart(table.id(), Namespace.CONSTRAINT, name))),
+                cascade);
     }
 }

@@ -315,7 +315,8 @@ class ForeignKeyConcurrencyTest {
             removal.execute(() -> tables.deleteParent(removal.transaction, 1));
             Call<?> add = adding.submit(() -> adding.transaction.execute("ADD", Cancellation.never(), statement -> {
                 statement
-                        .schema().constraints()
+                        .schema()
+                        .constraints()
                         .addForeignKey(
                                 tables.table(ForeignKeyFixture.CHILD),
                                 new ForeignKeySpec(

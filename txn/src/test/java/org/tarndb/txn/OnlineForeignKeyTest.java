@@ -562,7 +562,10 @@ class OnlineForeignKeyTest {
                     fixture.tables.table(ForeignKeyFixture.PARENT),
                     new TableAlteration.ChangeColumn(0, new ColumnDef("NUMBER", SqlType.INTEGER, false, null))));
             fixture.commit(transaction -> transaction.execute("RENAME", Cancellation.never(), statement -> {
-                statement.schema().constraints().renameConstraint(fixture.tables.table(ForeignKeyFixture.CHILD), "FK", "GK");
+                statement
+                        .schema()
+                        .constraints()
+                        .renameConstraint(fixture.tables.table(ForeignKeyFixture.CHILD), "FK", "GK");
                 return 0;
             }));
             fixture.commit(transaction -> alter(
@@ -590,7 +593,8 @@ class OnlineForeignKeyTest {
             ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             writer.execute(() -> writer.transaction.execute("ADD FOREIGN KEY", Cancellation.never(), statement -> {
                 statement
-                        .schema().constraints()
+                        .schema()
+                        .constraints()
                         .addForeignKey(fixture.tables.table(ForeignKeyFixture.CHILD), fixture.tables.foreignKey());
                 return 0;
             }));

@@ -65,7 +65,8 @@ class PublicationsTest {
 
     private static Consumer<StatementScope> create(String publication, String... tables) {
         return scope -> scope.schema()
-                .publications().create(new PublicationSpec(
+                .publications()
+                .create(new PublicationSpec(
                         publication,
                         Stream.of(tables).map(name -> table(scope, name)).toList(),
                         "file:///t",
@@ -142,16 +143,20 @@ class PublicationsTest {
     void altersAndDropsPublication() {
         commit(create("P", "T"));
         commit(scope -> scope.schema()
-                .publications().alter("P", current -> current.withPaused(true).withSchedule(5, 1, 2)));
+                .publications()
+                .alter("P", current -> current.withPaused(true).withSchedule(5, 1, 2)));
         PublicationDef publication = publication("P");
         assertNotNull(publication);
         assertTrue(publication.paused());
         assertEquals(5, publication.everyMillis());
         commit(scope -> scope.schema().publications().drop("P"));
         assertNull(publication("P"));
-        assertEquals(ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.schema().publications().drop("P")));
         assertEquals(
-                ErrorCode.UNDEFINED_OBJECT, errorOf(scope -> scope.schema().publications().alter("P", current -> current)));
+                ErrorCode.UNDEFINED_OBJECT,
+                errorOf(scope -> scope.schema().publications().drop("P")));
+        assertEquals(
+                ErrorCode.UNDEFINED_OBJECT,
+                errorOf(scope -> scope.schema().publications().alter("P", current -> current)));
     }
 
     @Test

@@ -177,7 +177,8 @@ class SerializableModelTest {
                             List.of(0),
                             "T_PKEY",
                             List.of()));
-            return scope.schema().indexes()
+            return scope.schema()
+                    .indexes()
                     .createIndex(created, new IndexSpec("I", List.of(new IndexColumn(1, false, false)), false, false));
         });
         transaction.commit();

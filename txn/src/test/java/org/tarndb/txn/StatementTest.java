@@ -269,7 +269,9 @@ class StatementTest {
     void schemaChangesAreUndoneByRollback() {
         Transaction transaction = db.begin();
         createTable(transaction, U, List.of(0));
-        run(transaction, statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        run(
+                transaction,
+                statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
         run(transaction, statement -> {
             statement.schema().createSchema("S");
             return 0;
@@ -344,7 +346,9 @@ class StatementTest {
         Transaction transaction = db.begin();
         db.update(transaction, 1, 10L);
         db.insert(transaction, 3, 3L);
-        run(transaction, statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        run(
+                transaction,
+                statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
         db.delete(transaction, 2);
         db.insert(transaction, 4, 2L);
         assertFails(ErrorCode.UNIQUE_VIOLATION, () -> db.insert(transaction, 5, 10L));
@@ -361,9 +365,14 @@ class StatementTest {
                 ErrorCode.UNIQUE_VIOLATION,
                 () -> run(
                         transaction,
-                        statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
+                        statement -> statement
+                                .schema()
+                                .indexes()
+                                .createIndex(db.table(), TestDatabase.indexOnB("I", true))));
         db.update(transaction, 1, 9L);
-        run(transaction, statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        run(
+                transaction,
+                statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
         commit(transaction);
         assertEquals(Set.of("(9, 1)", "(2, 2)", "(1, 3)"), db.entries("I"));
     }
@@ -373,7 +382,9 @@ class StatementTest {
         db.load(1, 7, 2, 7);
         Transaction transaction = db.begin();
         db.delete(transaction, 2);
-        run(transaction, statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        run(
+                transaction,
+                statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
         commit(transaction);
         assertEquals(Set.of("(7, 1)"), db.entries("I"));
     }
@@ -388,7 +399,10 @@ class StatementTest {
                 .actor("DDL")
                 .call(() -> run(
                         ddl,
-                        statement -> statement.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
+                        statement -> statement
+                                .schema()
+                                .indexes()
+                                .createIndex(db.table(), TestDatabase.indexOnB("I", true))));
         assertTrue(create.isBlocked());
         Call<?> commit = db.scheduler.actor("writer").call(writer::commit);
         db.scheduler.runUntilIdle();

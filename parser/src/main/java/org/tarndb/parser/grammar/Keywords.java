@@ -1,5 +1,6 @@
 package org.tarndb.parser.grammar;
 
+import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.antlr.v4.runtime.Vocabulary;
@@ -74,6 +75,6 @@ public final class Keywords {
                 words.add(word);
             }
         }
-        return words;
+        return Collections.unmodifiableSortedSet(words);
     }
 }

@@ -327,7 +327,9 @@ public sealed interface CatalogChange {
             @Stored(1) ObjectAddress address, @Stored(2) Acl acl) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.contains(address) ? catalog.withAccess(catalog.access().withAcl(address, acl)) : catalog;
+            return catalog.contains(address)
+                    ? catalog.withAccess(catalog.access().withAcl(address, acl))
+                    : catalog;
         }
     }
 

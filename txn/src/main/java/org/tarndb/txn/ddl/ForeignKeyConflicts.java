@@ -52,7 +52,7 @@ final class ForeignKeyConflicts {
         }
         for (ForeignKeyReference reference : catalog.referencesTo(before.id())) {
             if ((reference.key().referencesPrimaryKey() && !isSameKey)
-                    || !haveSameTypes(before, after, before.referencedColumns( reference.key()))) {
+                    || !haveSameTypes(before, after, before.referencedColumns(reference.key()))) {
                 throw conflict(reference, "rewriting the referenced table");
             }
         }

@@ -121,8 +121,7 @@ public final class ConstraintEditor {
         TableDef table = statement.currentTable(planned);
         for (CheckDef check : table.checks()) {
             if (check.name().equals(name)) {
-                statement.changeCatalog(
-                        new CatalogChange.AddCheck(table.id(), check.withValidated(validated)));
+                statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check.withValidated(validated)));
                 return;
             }
         }
@@ -150,7 +149,9 @@ public final class ConstraintEditor {
         OptionalLong found = SupportingIndex.find(table, columns);
         return found.isPresent()
                 ? found.getAsLong()
-                : schema.indexes().createIndex(table, SupportingIndex.spec(name, columns)).id();
+                : schema.indexes()
+                        .createIndex(table, SupportingIndex.spec(name, columns))
+                        .id();
     }
 
     /** Renames a constraint and its index. Throws UNDEFINED_OBJECT or DUPLICATE_OBJECT. */
@@ -236,8 +237,10 @@ public final class ConstraintEditor {
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.supportingIndexId() == indexId) {
                 lockBothTables(new ForeignKeyReference(table, key));
-                IndexDef index = schema.indexes().createIndex(statement.currentTable(table), SupportingIndex.spec(key.name(), key.columns()));
-                statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key.withSupportingIndex(index.id())));
+                IndexDef index = schema.indexes()
+                        .createIndex(statement.currentTable(table), SupportingIndex.spec(key.name(), key.columns()));
+                statement.changeCatalog(
+                        new CatalogChange.AddForeignKey(table.id(), key.withSupportingIndex(index.id())));
             }
         }
     }

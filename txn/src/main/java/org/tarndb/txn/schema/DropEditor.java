@@ -49,7 +49,9 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
             if (!cascade && set.needsCascade()) {
                 throw set.restrictError();
             }
-            pending = set.addresses().stream().filter(address -> !locked.contains(address)).toList();
+            pending = set.addresses().stream()
+                    .filter(address -> !locked.contains(address))
+                    .toList();
         } while (!pending.isEmpty());
         return set;
     }
@@ -85,7 +87,10 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
         return switch (address.kind()) {
             case PUBLISHED_TABLE -> 0;
             case TABLE, VIEW, SEQUENCE, TYPE -> 1;
-            case CONSTRAINT -> table != null && table.foreignKey(address.part()) != null ? 2 : address.part() == ForeignKeyDef.PRIMARY_KEY ? 4 : 3;
+            case CONSTRAINT ->
+                table != null && table.foreignKey(address.part()) != null
+                        ? 2
+                        : address.part() == ForeignKeyDef.PRIMARY_KEY ? 4 : 3;
             case INDEX, DEFAULT -> 3;
             case COLUMN, SCHEMA, DATABASE -> 5;
         };
@@ -96,10 +101,17 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
         Runnable removal = switch (address.kind()) {
             case DATABASE -> throw new IllegalArgumentException("cannot drop the database");
             case SCHEMA -> () -> statement.changeCatalog(new CatalogChange.DropSchema(address.name()));
-            case TABLE, VIEW, SEQUENCE, TYPE -> () -> statement.changeCatalog(CatalogChange.drop(catalog.containerOf(address)));
+            case TABLE, VIEW, SEQUENCE, TYPE ->
+                () -> statement.changeCatalog(CatalogChange.drop(catalog.containerOf(address)));
             case PUBLISHED_TABLE -> () -> schema.publications().removeTable(address.name(), table(address.part()));
-            case INDEX -> () -> schema.indexes().remove(table(address.id()), requireNonNull(table(address.id()).index(address.part())));
-            case CONSTRAINT -> () -> schema.constraints().remove(table(address.id()), address.part(), requireNonNull(catalog.nameOf(address)));
+            case INDEX ->
+                () -> schema.indexes()
+                        .remove(
+                                table(address.id()),
+                                requireNonNull(table(address.id()).index(address.part())));
+            case CONSTRAINT ->
+                () -> schema.constraints()
+                        .remove(table(address.id()), address.part(), requireNonNull(catalog.nameOf(address)));
             case DEFAULT -> () -> new TableEditor(statement, schema).removeDefault(table(address.id()), address.part());
             case COLUMN -> () -> new TableEditor(statement, schema).removeColumn(table(address.id()), address.part());
         };

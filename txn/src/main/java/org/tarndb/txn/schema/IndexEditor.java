@@ -52,13 +52,7 @@ public final class IndexEditor {
     }
 
     IndexDef newIndex(long tableId, IndexSpec spec) {
-        return new IndexDef(
-                schema.nextId(),
-                spec.name(),
-                tableId,
-                spec.shape(),
-                spec.constraint(),
-                IndexState.ACTIVE);
+        return new IndexDef(schema.nextId(), spec.name(), tableId, spec.shape(), spec.constraint(), IndexState.ACTIVE);
     }
 
     private static long sortBytes(IndexSpec spec) {

@@ -83,6 +83,9 @@ public final class PublicationEditor {
     /** Removes a table from a locked publication, and drops the publication if it becomes empty. */
     void removeTable(String name, TableDef table) {
         PublicationDef publication = require(name);
-        statement.changeCatalog(publication.tableIds().size() == 1 ? new CatalogChange.DropPublication(name) : new CatalogChange.SetPublication(publication.withoutTable(table)));
+        statement.changeCatalog(
+                publication.tableIds().size() == 1
+                        ? new CatalogChange.DropPublication(name)
+                        : new CatalogChange.SetPublication(publication.withoutTable(table)));
     }
 }

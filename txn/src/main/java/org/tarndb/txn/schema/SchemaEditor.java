@@ -50,12 +50,10 @@ import org.tarndb.txn.statement.TransactionState;
 public final class SchemaEditor {
     private final TransactionState transaction;
     private final RunningStatement statement;
-    
 
     public SchemaEditor(RunningStatement statement) {
         this.transaction = statement.transaction();
         this.statement = statement;
-        
     }
 
     /** Returns the operations on users and privileges. */
@@ -131,12 +129,16 @@ public final class SchemaEditor {
     private TableDef defineTable(TableSpec spec) {
         ObjectName name = spec.name();
         long tableId = nextId();
-        
+
         TableDef table = TableDef.builder(tableId, name)
                 .columns(spec.columns())
                 .primaryKey(spec.primaryKey(), spec.primaryKeyName())
-                .indexes(spec.uniqueConstraints().stream().map(unique -> indexes().newIndex(tableId, unique)).toList())
-.checks(spec.checks().stream().map(check -> check.withId(nextId())).toList())
+                .indexes(spec.uniqueConstraints().stream()
+                        .map(unique -> indexes().newIndex(tableId, unique))
+                        .toList())
+                .checks(spec.checks().stream()
+                        .map(check -> check.withId(nextId()))
+                        .toList())
                 .options(transaction.context().stores.withDefaultEngine(spec.options()))
                 .build();
         reserveKeyNames(table, name.schema());
@@ -373,5 +375,4 @@ public final class SchemaEditor {
                     .withHint("Available schemas: " + String.join(", ", catalog.schemas()) + ".");
         }
     }
-
 }

@@ -87,12 +87,16 @@ final class TableEditor {
                                     + "\" because it is the only column of table \"" + table.name() + "\"")
                     .withHint("Drop the table instead.");
         }
-        schema.changeTable(table.id(), new TableChange.DropColumn(table.layout().schemaId(), table.ordinalOfNumber(number)));
+        schema.changeTable(
+                table.id(), new TableChange.DropColumn(table.layout().schemaId(), table.ordinalOfNumber(number)));
     }
 
     void removeDefault(TableDef table, long number) {
         int ordinal = table.ordinalOfNumber(number);
-        alter(table, new TableAlteration.ChangeColumn(ordinal, table.columns().get(ordinal).withDefault(null)));
+        alter(
+                table,
+                new TableAlteration.ChangeColumn(
+                        ordinal, table.columns().get(ordinal).withDefault(null)));
     }
 
     private void changeColumn(TableDef table, TableAlteration.ChangeColumn changed) {
@@ -169,7 +173,7 @@ final class TableEditor {
             }
         }
         for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
-            if (table.referencedColumns( reference.key()).contains(ordinal)) {
+            if (table.referencedColumns(reference.key()).contains(ordinal)) {
                 keys.put(reference.key().id(), reference);
             }
         }
@@ -187,7 +191,7 @@ final class TableEditor {
         ForeignKeyDef key = reference.key();
         TableDef table = statement.currentTable(reference.table());
         TableDef referenced = Objects.requireNonNull(statement.catalog().table(key.referencedTableId()));
-        List<Integer> targets = referenced.referencedColumns( key);
+        List<Integer> targets = referenced.referencedColumns(key);
         for (int i = 0; i < targets.size(); i++) {
             ReferencedKey.requireCompatible(table, key.columns().get(i), referenced, targets.get(i), key.name());
         }

@@ -90,7 +90,8 @@ public final class Sequences {
                 registrations = 0;
                 removeUnreachable();
             }
-            counters.computeIfAbsent(sequence.counterId(), id -> new Counter(sequence, initialPosition(sequence), creator));
+            counters.computeIfAbsent(
+                    sequence.counterId(), id -> new Counter(sequence, initialPosition(sequence), creator));
         } finally {
             countersLock.unlock();
         }

@@ -3,11 +3,14 @@ package org.tarndb.txn.commit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -15,10 +18,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +86,48 @@ class StoredFormatTest {
             assertEquals(contents(value), contents(RecordCodec.read(in, type)), "seed " + seed);
             in.requireEnd();
         }
+    }
+
+    /** A change to an existing line of the list makes existing databases unreadable, unless it only renames a field. */
+    @Test
+    void matchesDocumentedNumbers() throws IOException {
+        Set<String> declared = new TreeSet<>();
+        for (Class<?> type : storedTypes()) {
+            String name = type.getName().replaceAll(".*\\.", "").replace('$', '.');
+            if (type.isAnnotationPresent(Stored.class)) {
+                declared.add(
+                        name + " is kind " + type.getAnnotation(Stored.class).value());
+            }
+            for (RecordComponent component : components(type)) {
+                Stored stored = component.getAnnotation(Stored.class);
+                declared.add(String.format(
+                        Locale.ROOT,
+                        "%s %2d %s: %s%s%s",
+                        name,
+                        stored.value(),
+                        component.getName(),
+                        component
+                                .getGenericType()
+                                .getTypeName()
+                                .replaceAll("\\w+\\.", "")
+                                .replace('$', '.'),
+                        stored.nullable() ? " nullable" : "",
+                        stored.optional() ? " optional" : ""));
+            }
+            for (Object constant : type.isEnum() ? type.getEnumConstants() : new Object[0]) {
+                boolean first = constant.equals(type.getEnumConstants()[0]);
+                declared.add(name + " " + ((Enum<?>) constant).name() + (first ? " (default)" : ""));
+            }
+        }
+        Path list = Path.of("../docs/internals/stored-fields.txt");
+        if (Boolean.getBoolean("record")) {
+            Files.write(list, declared);
+        }
+        List<String> documented = Files.readAllLines(list);
+        List<String> differences = new ArrayList<>();
+        documented.stream().filter(line -> !declared.contains(line)).forEach(line -> differences.add("- " + line));
+        declared.stream().filter(line -> !documented.contains(line)).forEach(line -> differences.add("+ " + line));
+        assertEquals(List.of(), differences, "edit " + list + ", or run this test with -Drecord=true");
     }
 
     @Test

@@ -128,7 +128,8 @@ class ReadSetTest {
 
     private IndexDef createIndex() {
         TableDef table = table();
-        run(scope -> scope.schema().indexes()
+        run(scope -> scope.schema()
+                .indexes()
                 .createIndex(
                         table,
                         new IndexSpec(
