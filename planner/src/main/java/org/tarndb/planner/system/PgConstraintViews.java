@@ -179,9 +179,9 @@ final class PgConstraintViews {
             Location to = source.kind() == ObjectKind.COLUMN
                     ? new Location(
                             PgObjects.PG_TYPE_OID,
-                            TypeOids.of(object.columns()
+                            object.columns()
                                     .get(object.ordinalOfNumber(source.part()))
-                                    .type()),
+                                    .typeOid(),
                             0)
                     : objects.locate(target);
             boolean impliedByColumn = source.kind() == ObjectKind.VIEW

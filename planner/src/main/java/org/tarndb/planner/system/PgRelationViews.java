@@ -135,7 +135,7 @@ final class PgRelationViews {
         return view("pg_attribute", PgRelationViews::allAttributes)
                 .column("attrelid oid", Attribute::relationOid)
                 .column("attname name", a -> a.column.name())
-                .column("atttypid oid", a -> a.dropped ? 0 : TypeOids.of(a.type()))
+                .column("atttypid oid", a -> a.dropped ? 0 : a.column.typeOid())
                 .column("attlen int2", a -> TypeOids.length(a.type()))
                 .column("attnum int2", Attribute::number)
                 .column("atttypmod int4", a -> TypeOids.modifier(a.type()))

@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.StoredAs;
-import org.tarndb.storage.type.SqlType;
 
 /**
  * The schema objects of one database version.
@@ -364,17 +363,12 @@ public final class Catalog {
      * that they use, so this also updates the users of a type, and the types that changed since the object was defined.
      */
     public Catalog withObject(SchemaObject object) {
-        Catalog changed = with(object.id(), object.withTypes(this::currentVersionOf));
+        Catalog changed = with(object.id(), object.withTypes(column -> column.refresh(this)));
         for (SchemaObject user :
-                object instanceof TypeDef ? usersOf(ObjectAddress.of(object)) : List.<SchemaObject>of()) {
+                object.kind() == ObjectKind.TYPE ? usersOf(ObjectAddress.of(object)) : List.<SchemaObject>of()) {
             changed = changed.withObject(changed.containerOf(ObjectAddress.of(user)));
         }
         return changed;
-    }
-
-    private SqlType currentVersionOf(SqlType type) {
-        List<ObjectAddress> used = TypeDef.addressesOf(type);
-        return !used.isEmpty() && object(used.get(0).id()) instanceof TypeDef current ? current.refresh(type) : type;
     }
 
     public Catalog withoutObject(long id) {

@@ -5,6 +5,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeOids;
 
 /**
  * A column definition.
@@ -32,14 +33,32 @@ public record ColumnDef(
         this(name, type, nullable, defaultSql == null ? null : new StoredSql(defaultSql), Generation.NONE);
     }
 
-    /** Returns the columns with their types replaced, or null if the function returns each of its arguments. */
+    /** Returns the columns with their types updated, or null if the function returns each of its arguments. */
     @SuppressWarnings("ReferenceEquality") // The versions of a user-defined type are equal.
-    static @Nullable List<ColumnDef> withTypes(List<ColumnDef> columns, UnaryOperator<SqlType> replacement) {
-        return columns.stream().allMatch(column -> replacement.apply(column.type) == column.type)
+    static @Nullable List<ColumnDef> withTypes(List<ColumnDef> columns, UnaryOperator<ColumnDef> replacement) {
+        return columns.stream().allMatch(column -> replacement.apply(column) == column)
                 ? null
-                : columns.stream()
-                        .map(column -> column.withType(replacement.apply(column.type)))
-                        .toList();
+                : columns.stream().map(replacement).toList();
+    }
+
+    /** Returns the column with the catalog's version of its user-defined type, or this instance if it has that. */
+    @SuppressWarnings("ReferenceEquality") // The versions of a user-defined type are equal.
+    ColumnDef refresh(Catalog catalog) {
+        List<ObjectAddress> used = TypeDef.addressesOf(type);
+        SqlType current = !used.isEmpty() && catalog.object(used.get(0).id()) instanceof TypeDef found
+                ? found.refresh(type)
+                : type;
+        return current == type ? this : withType(current);
+    }
+
+    /** Returns the user-defined type that the column is declared with, if any. */
+    public List<SchemaObject> typeDefinitions() {
+        return List.copyOf(TypeDef.usedBy(List.of(type)));
+    }
+
+    /** Returns the OID of the declared type. */
+    public long typeOid() {
+        return TypeOids.of(type);
     }
 
     /** Returns the text of the {@link #expression}, or null. */

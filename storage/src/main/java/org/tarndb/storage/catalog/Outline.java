@@ -35,7 +35,10 @@ final class Outline {
         for (int i = 0; i < object.columns().size(); i++) {
             ColumnDef definition = object.columns().get(i);
             ObjectAddress column = add(ObjectKind.COLUMN, object.columnNumber(i), definition.name(), null);
-            depend(column, Dependency.Type.NORMAL, TypeDef.addressesOf(definition.type()));
+            depend(
+                    column,
+                    Dependency.Type.NORMAL,
+                    definition.typeDefinitions().stream().map(ObjectAddress::of).toList());
             if (definition.expression() != null && !definition.isIdentity()) {
                 ObjectAddress value = add(ObjectKind.DEFAULT, column.part(), definition.name(), null);
                 depend(

@@ -3,7 +3,6 @@ package org.tarndb.storage.catalog;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.tarndb.storage.type.SqlType;
 
 /** An object that has an ID and belongs to a schema, such as a table or a type. Implementations are immutable. */
 public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, TypeDef {
@@ -26,8 +25,8 @@ public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, Typ
         return id();
     }
 
-    /** Returns the object with the types in it replaced, or the same instance if the function changes none. */
-    default SchemaObject withTypes(UnaryOperator<SqlType> replacement) {
+    /** Returns the object with the types of its columns updated, or the same instance if the function changes none. */
+    default SchemaObject withTypes(UnaryOperator<ColumnDef> replacement) {
         return this;
     }
 

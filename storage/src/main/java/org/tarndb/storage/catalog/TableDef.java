@@ -18,7 +18,6 @@ import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowSchemas;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
-import org.tarndb.storage.type.SqlType;
 
 /**
  * A table definition: columns, keys, indexes and constraints. Immutable, so callers can detect changes by comparing
@@ -305,13 +304,15 @@ public final class TableDef implements SchemaObject {
     }
 
     @Override
-    public TableDef withTypes(UnaryOperator<SqlType> replacement) {
+    public TableDef withTypes(UnaryOperator<ColumnDef> replacement) {
         List<ColumnDef> changed = ColumnDef.withTypes(columns, replacement);
         return changed == null
                 ? this
                 : toBuilder()
                         .columns(changed)
-                        .schemas(schemas.withEqualTypes(replacement))
+                        .schemas(schemas.withEqualTypes(type -> replacement
+                                .apply(new ColumnDef("", type, true, null))
+                                .type()))
                         .build();
     }
 

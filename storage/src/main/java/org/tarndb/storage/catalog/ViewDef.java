@@ -3,7 +3,6 @@ package org.tarndb.storage.catalog;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.tarndb.storage.format.Stored;
-import org.tarndb.storage.type.SqlType;
 
 /**
  * A view.
@@ -31,7 +30,7 @@ public record ViewDef(
     }
 
     @Override
-    public ViewDef withTypes(UnaryOperator<SqlType> replacement) {
+    public ViewDef withTypes(UnaryOperator<ColumnDef> replacement) {
         List<ColumnDef> changed = ColumnDef.withTypes(columns, replacement);
         return changed == null ? this : withColumns(changed);
     }

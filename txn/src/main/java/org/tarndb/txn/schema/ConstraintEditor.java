@@ -52,13 +52,18 @@ public final class ConstraintEditor {
         reserveConstraintName(table, check.name());
         statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check.withId(schema.nextId())));
         TableDef checked = statement.currentTable(table);
-        RowCheck condition = transaction.evaluator().checkOf(checked);
+        checkRows(checked, transaction.evaluator().checkOf(checked));
+    }
+
+    /** Blocks the writers of a table and applies a check to its newest rows. */
+    public void checkRows(TableDef table, RowCheck condition) {
+        schema.lockToScan(table);
         RowCursor rows = new VersionReadView(
                         statement.tip(),
                         statement.catalog(),
                         transaction.changes().writeSet(),
                         transaction.writeSetIndexes())
-                .table(checked)
+                .table(table)
                 .scan(KeyRange.all(), false);
         while (rows.next()) {
             statement.throwIfCancelled();

@@ -317,7 +317,7 @@ final class AlterTableExecutor {
     }
 
     private void changeType(AlterTableAction.SetDataType set, ColumnDef before) {
-        ColumnDef column = before.withType(columns.type(set.type()));
+        ColumnDef column = columns.withType(before, set.type());
         Expression using = set.using();
         require(
                 ddl.catalog().dependentsOf(ObjectAddress.column(table, column.name())).stream()

@@ -83,12 +83,13 @@ final class ColumnDefinitions {
         }
         ColumnDef column = new ColumnDef(
                 node.name().text(),
-                serial == null ? type(node.type()) : serial,
+                Objects.requireNonNullElse(serial, SqlType.UNKNOWN),
                 !required && !inPrimaryKey && node.nullability() != Nullability.NOT_NULL,
                 null);
         if (serial != null) {
             return withSequence(column, List.of());
         }
+        column = withType(column, node.type());
         if (node.identity() != null) {
             return withIdentity(column, node.identity());
         }
@@ -99,12 +100,13 @@ final class ColumnDefinitions {
         return node.defaultValue() == null ? column : withDefault(column, node.defaultValue());
     }
 
-    SqlType type(TypeName name) {
-        SqlType type = TypeNames.toSqlType(name, ddl.names());
-        if (type.isPseudoType()) {
-            throw StatementErrors.unsupported("a column of type " + type, name);
+    /** Returns a column with another declared type. */
+    ColumnDef withType(ColumnDef column, TypeName name) {
+        ColumnDef typed = column.withType(TypeNames.toSqlType(name, ddl.names()));
+        if (typed.type().isPseudoType()) {
+            throw StatementErrors.unsupported("a column of type " + typed.type(), name);
         }
-        return ddl.lockType(type);
+        return ddl.lockType(typed);
     }
 
     ColumnDef withIdentity(ColumnDef column, ColumnDefinition.Identity identity) {

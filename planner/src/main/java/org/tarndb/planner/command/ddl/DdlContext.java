@@ -16,6 +16,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DropSet;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -25,9 +26,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.SchemaEditor;
@@ -208,9 +207,9 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         return sql;
     }
 
-    /** Keeps the type of a new column from being dropped or altered concurrently, and returns it. */
-    SqlType lockType(SqlType type) {
-        TypeDef.usedBy(List.of(type)).forEach(used -> schema().lock(used, LockMode.ACCESS_SHARE));
-        return type;
+    /** Keeps the type of a new column from being dropped or altered concurrently, and returns the column. */
+    ColumnDef lockType(ColumnDef column) {
+        column.typeDefinitions().forEach(type -> schema().lock(type, LockMode.ACCESS_SHARE));
+        return column;
     }
 }

@@ -152,7 +152,7 @@ public final class TableCommands {
             if (names.size() == columns.size()) {
                 names.add(new Identifier(result.label(), true, statement.position()));
             }
-            SqlType type = ddl.lockType(result.type());
+            SqlType type = result.type();
             if (statement instanceof CreateTableAs
                     && (type.baseType().kind() == TypeKind.OID_ALIAS || type.lowerBound() == 0)) {
                 throw StatementErrors.unsupported("a column of type " + type, statement)
@@ -164,11 +164,11 @@ public final class TableCommands {
                         ErrorCode.INVALID_TABLE_DEFINITION,
                         "column \"" + result.label() + "\" has pseudo-type record");
             }
-            columns.add(new ColumnDef(
+            columns.add(ddl.lockType(new ColumnDef(
                     names.get(columns.size()).text(),
                     type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type,
                     true,
-                    null));
+                    null)));
         }
         requireColumnNames(names);
         return columns;
