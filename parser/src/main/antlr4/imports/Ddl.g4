@@ -31,6 +31,21 @@ createSequence
     : CREATE (temporary | UNLOGGED)? SEQUENCE ifNotExists? qualifiedName sequenceOption*
     ;
 
+createDomain
+    : CREATE DOMAIN qualifiedName AS? typeName columnOption*
+    ;
+
+alterDomain
+    : ALTER DOMAIN qualifiedName
+        (SET DEFAULT expression
+        | DROP DEFAULT
+        | (SET | DROP) NOT NULL_
+        | ADD (CONSTRAINT identifier)? (NOT NULL_ | CHECK LPAREN expression RPAREN (NOT VALID)?)
+        | DROP CONSTRAINT ifExists? identifier dropBehavior?
+        | RENAME CONSTRAINT identifier TO identifier
+        | VALIDATE CONSTRAINT identifier)
+    ;
+
 createEnum
     : CREATE TYPE qualifiedName AS ENUM LPAREN (STRING (COMMA STRING)*)? RPAREN
     ;
@@ -155,11 +170,11 @@ rename
     ;
 
 comment
-    : COMMENT ON (objectType | COLUMN | CONSTRAINT identifier ON) qualifiedName IS (STRING | NULL_)
+    : COMMENT ON (objectType | COLUMN | CONSTRAINT identifier ON DOMAIN?) qualifiedName IS (STRING | NULL_)
     ;
 
 objectType
-    : SCHEMA | TABLE | VIEW | SEQUENCE | TYPE | INDEX
+    : SCHEMA | TABLE | VIEW | SEQUENCE | TYPE | DOMAIN | INDEX
     ;
 
 dropBehavior

@@ -13,3 +13,5 @@ COMMENT ON COLUMN customer.name IS 'Full name';
 COMMENT ON TYPE mood IS 'Feelings';
 GRANT SELECT, INSERT ON customer TO reader;
 GRANT SELECT ON names TO PUBLIC;
+CREATE DOMAIN required_code AS varchar(3) NOT NULL;
+CREATE DOMAIN positive AS int DEFAULT 1 CHECK (VALUE > 0);

@@ -204,7 +204,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
             @Nullable String typePattern,
             int @Nullable [] types)
             throws SQLException {
-        return emptyResult(MetadataColumns.UDTS);
+        return result(session -> MetadataRows.userDefinedTypes(session, catalog, schemaPattern, typePattern, types));
     }
 
     @Override

@@ -38,13 +38,15 @@ class RandomDdlTest {
 
     /**
      * Statements with placeholders: {@code $n} is a new name, and {@code $s} a schema. The others choose an existing
-     * table, relation, view, sequence, enum, type or index. {@code $c} and {@code $k} are a column and a constraint of the
+     * table, relation, view, sequence, enum, domain, type or index. {@code $c} and {@code $k} are a column and a constraint of the
      * latest table or relation.
      */
     private static final List<String> TEMPLATES = """
             CREATE SCHEMA $n
             CREATE TYPE $s.$n AS ENUM ('x', 'y')
             CREATE SEQUENCE $s.$n
+            CREATE DOMAIN $s.$n AS $y
+            CREATE DOMAIN $s.$n AS int NOT NULL DEFAULT nextval('$q') CHECK (VALUE > 0)
             CREATE TABLE $s.$n ($n int PRIMARY KEY, $n int UNIQUE, $n int, $n int)
             CREATE TABLE $s.$n ($n serial PRIMARY KEY, $n $y, $n int DEFAULT nextval('$q'))
             CREATE TABLE $s.$n ($n int GENERATED ALWAYS AS IDENTITY, $n int REFERENCES $t, $n $y[], $n int)
@@ -80,6 +82,8 @@ class RandomDdlTest {
             ALTER TYPE $y RENAME TO $n
             ALTER TYPE $y SET SCHEMA $s
             ALTER TYPE $e ADD VALUE '$n'
+            ALTER DOMAIN $d ADD CONSTRAINT $n CHECK (VALUE IS NOT NULL OR 'x'::$e IS NULL) NOT VALID
+            ALTER DOMAIN $d DROP DEFAULT
             ALTER SCHEMA $S RENAME TO $n
             COMMENT ON COLUMN $r.$c IS '$n'
             COMMENT ON INDEX $i IS '$n'
@@ -133,7 +137,7 @@ class RandomDdlTest {
                 Connection postgres = ExternalPrograms.ENABLED ? emptyPostgresDatabase() : null) {
             for (int i = 0; i < STATEMENTS; i++) {
                 // The first statements only create objects.
-                String sql = expand(TEMPLATES.get(random.nextInt(i < 20 ? 14 : TEMPLATES.size())), random, tarn);
+                String sql = expand(TEMPLATES.get(random.nextInt(i < 20 ? 16 : TEMPLATES.size())), random, tarn);
                 if (sql != null) {
                     // The error lists what CASCADE would drop.
                     boolean restricted = !run(sql, tarn, postgres) && sql.contains("DROP ");
@@ -235,6 +239,7 @@ class RandomDdlTest {
                 case "q" -> query(tarn, RELATIONS + "('S')");
                 case "i" -> query(tarn, RELATIONS + "('i')");
                 case "e" -> query(tarn, TYPES + "('e')");
+                case "d" -> query(tarn, TYPES + "('d')");
                 case "y" -> query(tarn, TYPES + "('e', 'd')");
                 case "c" ->
                     query(

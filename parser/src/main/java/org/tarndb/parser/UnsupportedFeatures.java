@@ -17,7 +17,7 @@ final class UnsupportedFeatures {
     private static final int CONTEXT_TOKENS = 12;
 
     private static final String OBJECTS =
-            "(ACCESS METHOD|AGGREGATE|CAST|COLLATION|CONVERSION|DATABASE|DEFAULT PRIVILEGES|DOMAIN|EVENT TRIGGER"
+            "(ACCESS METHOD|AGGREGATE|CAST|COLLATION|CONVERSION|DATABASE|DEFAULT PRIVILEGES|EVENT TRIGGER"
                     + "|EXTENSION|FOREIGN DATA WRAPPER|FOREIGN TABLE|FUNCTION|GROUP|LANGUAGE|LARGE OBJECT"
                     + "|MATERIALIZED VIEW|OPERATOR|POLICY|PROCEDURE|ROUTINE|RULE|SERVER|STATISTICS"
                     + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|TRIGGER|USER MAPPING)";
@@ -36,7 +36,8 @@ final class UnsupportedFeatures {
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS \\(", "a composite type"),
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ (TO|FROM)", "role membership"),
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ \\(", "a column privilege"),
-            new Feature("(GRANT|REVOKE) .* ON (?:ALL )?(FUNCTION|PROCEDURE|ROUTINE|TYPE|LANGUAGE)S?", "$1 ON $2"),
+            new Feature(
+                    "(GRANT|REVOKE) .* ON (?:ALL )?(FUNCTION|PROCEDURE|ROUTINE|TYPE|DOMAIN|LANGUAGE)S?", "$1 ON $2"),
             new Feature("ALTER (USER|ROLE) \\S+ (SET|RESET|IN DATABASE)", "ALTER $1 ... $2"),
             new Feature("COMMENT ON ROLE", "COMMENT ON ROLE"),
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS RANGE", "a range type"));

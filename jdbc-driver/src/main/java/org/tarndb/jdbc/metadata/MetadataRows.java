@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.convert.JdbcTypes;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.ListRows;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
@@ -21,6 +23,7 @@ import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
 
 /** Builders for the results of {@link DatabaseMetaData}. Methods and parameters correspond to that interface. */
 public final class MetadataRows {
@@ -111,8 +114,8 @@ public final class MetadataRows {
                 table.schema(),
                 table.name(),
                 column.name(),
-                JdbcTypes.typeCode(type.kind()),
-                type.shortName(),
+                column.domain() == null ? JdbcTypes.typeCode(type.kind()) : Types.DISTINCT,
+                Objects.requireNonNullElse(column.domain(), type.shortName()),
                 JdbcTypes.precision(type),
                 null,
                 JdbcTypes.scale(type),
@@ -128,9 +131,42 @@ public final class MetadataRows {
                 null,
                 null,
                 null,
-                null,
+                column.domain() == null ? null : JdbcTypes.typeCode(type.kind()),
                 column.autoIncrement() ? "YES" : "NO",
                 column.generated() ? "YES" : "NO");
+    }
+
+    /** Lists the domains. */
+    public static Rows userDefinedTypes(
+            Session session,
+            @Nullable String catalog,
+            @Nullable String schemaPattern,
+            @Nullable String typePattern,
+            int @Nullable [] types) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        PreparedSql query = session.prepare(
+                "SELECT nspname, typname, obj_description(t.oid), typbasetype::int FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = typnamespace WHERE typtype = 'd'");
+        boolean requested = matches(catalog, TableInfo.CATALOG)
+                && (types == null || Arrays.stream(types).anyMatch(type -> type == Types.DISTINCT));
+        try (Rows domains = Objects.requireNonNull(
+                session.execute(query, new Parameters(0), 0).rows())) {
+            while (requested && domains.next()) {
+                @Nullable Object[] domain = domains.toArray();
+                SqlType base = TypeOids.builtin(((Number) Objects.requireNonNull(domain[3])).intValue());
+                if (like(schemaPattern).test((String) domain[0])
+                        && like(typePattern).test((String) domain[1])) {
+                    rows.add(row(
+                            TableInfo.CATALOG,
+                            domain[0],
+                            domain[1],
+                            null,
+                            Types.DISTINCT,
+                            domain[2],
+                            base == null ? Types.OTHER : JdbcTypes.typeCode(base.kind())));
+                }
+            }
+        }
+        return toRows(MetadataColumns.UDTS, rows, "TYPE_SCHEM", "TYPE_NAME");
     }
 
     public static Rows primaryKeys(

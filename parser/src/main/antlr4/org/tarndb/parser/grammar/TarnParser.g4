@@ -28,6 +28,8 @@ statement
     | createView
     | createSequence
     | alterSequence
+    | createDomain
+    | alterDomain
     | createEnum
     | addEnumValue
     | renameEnumValue

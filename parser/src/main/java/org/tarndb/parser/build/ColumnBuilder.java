@@ -34,11 +34,25 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
     }
 
     static ColumnDefinition column(AstBuilder builders, ColumnDefinitionContext context) {
-        ColumnBuilder column = new ColumnBuilder(builders, builders.names.identifier(context.identifier()));
-        context.columnOption().forEach(column::visit);
+        return column(
+                builders,
+                builders.names.identifier(context.identifier()),
+                context.typeName(),
+                context.columnOption(),
+                context);
+    }
+
+    static ColumnDefinition column(
+            AstBuilder builders,
+            Identifier name,
+            TarnParser.TypeNameContext type,
+            List<TarnParser.ColumnOptionContext> options,
+            ParserRuleContext context) {
+        ColumnBuilder column = new ColumnBuilder(builders, name);
+        options.forEach(column::visit);
         return new ColumnDefinition(
                 column.name,
-                builders.types.type(context.typeName(), column.collation),
+                builders.types.type(type, column.collation),
                 column.defaultValue,
                 column.nullability,
                 column.identity,

@@ -18,10 +18,12 @@ import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.statement.AddEnumValue;
+import org.tarndb.parser.ast.statement.AlterDomain;
 import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.CreateDomain;
 import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
@@ -148,6 +150,48 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.temporary() != null,
                 context.ifNotExists() != null,
                 sequenceOptions(context.sequenceOption()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitCreateDomain(TarnParser.CreateDomainContext context) {
+        Identifier notNullName = null;
+        for (TarnParser.ColumnOptionContext option : context.columnOption()) {
+            if (option instanceof TarnParser.NullOptionContext notNull && notNull.NOT() != null) {
+                notNullName = builders.names.optional(notNull.identifier());
+            }
+        }
+        Identifier value = new Identifier("value", false, source.position(context));
+        return new CreateDomain(
+                name(context.qualifiedName()),
+                ColumnBuilder.column(builders, value, context.typeName(), context.columnOption(), context),
+                notNullName,
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitAlterDomain(TarnParser.AlterDomainContext context) {
+        AlterDomain.Action action;
+        if (context.DEFAULT() != null) {
+            action = AlterDomain.Action.SET_DEFAULT;
+        } else if (context.NULL_() != null) {
+            action = context.DROP() == null ? AlterDomain.Action.ADD_NOT_NULL : AlterDomain.Action.DROP_NOT_NULL;
+        } else if (context.CHECK() != null) {
+            action = context.VALID() == null ? AlterDomain.Action.ADD_CHECK : AlterDomain.Action.ADD_CHECK_NOT_VALID;
+        } else if (context.DROP() != null) {
+            action = context.ifExists() == null
+                    ? AlterDomain.Action.DROP_CONSTRAINT
+                    : AlterDomain.Action.DROP_CONSTRAINT_IF_EXISTS;
+        } else {
+            action = context.RENAME() == null
+                    ? AlterDomain.Action.VALIDATE_CONSTRAINT
+                    : AlterDomain.Action.RENAME_CONSTRAINT;
+        }
+        return new AlterDomain(
+                name(context.qualifiedName()),
+                action,
+                context.identifier().stream().map(builders.names::identifier).toList(),
+                builders.expressions.optional(context.expression()),
                 source.position(context));
     }
 
@@ -317,7 +361,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
             }
         }
         return new Comment(
-                objectType(context.getChild(2)),
+                context.DOMAIN() == null ? objectType(context.getChild(2)) : ObjectType.DOMAIN,
                 name,
                 member,
                 context.STRING() == null ? null : LiteralBuilder.unquote(context.STRING()),

@@ -5,7 +5,9 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.SearchPath;
 
 /** Binder for column default expressions, which the catalog stores as SQL text. */
@@ -14,12 +16,18 @@ public final class DefaultBinder {
 
     /** Binds a column's default outside a statement. */
     public static Expr require(ColumnDef column) {
-        return bind(column, BindContext.of(NameResolver.ofTypes(List.of(column)).catalog(), SearchPath.DEFAULT));
+        Catalog types = NameResolver.ofTypes(List.of(column)).catalog();
+        for (DomainDef.Use use : column.domain() == null
+                ? List.<DomainDef.Use>of()
+                : column.domain().chain()) {
+            types = types.withSchema(use.definition().name().schema()).withObject(use.definition());
+        }
+        return bind(column, BindContext.of(types, SearchPath.DEFAULT));
     }
 
     /** Binds a column's default. Returns a NULL literal if it has none or is computed from other columns. */
     public static Expr bind(ColumnDef column, BindContext context) {
-        String sql = column.defaultSql();
+        String sql = column.effectiveDefault();
         if (sql == null || column.isGenerated()) {
             return Literal.ofNull(column.type());
         }

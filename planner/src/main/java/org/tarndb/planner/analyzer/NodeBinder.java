@@ -59,6 +59,8 @@ import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Casts;
@@ -163,7 +165,12 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitCast(Cast node) {
-        SqlType type = context.type(node.type());
+        ColumnDef declared = TypeNames.declare(node.type(), context.names());
+        Expr value = cast(node, declared.type());
+        return declared.domain() == null ? value : DomainBinder.check(value, declared.domain(), context);
+    }
+
+    private Expr cast(Cast node, SqlType type) {
         if (node.operand() instanceof ArrayConstructor array && type.kind() == TypeKind.ARRAY) {
             List<Expr> elements = binder.bindOperands(array.values()).stream()
                     .map(element -> element.type().kind() == TypeKind.ARRAY ? element : cast(element, type.element()))
@@ -219,6 +226,15 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             }
         }
         List<Expr> bound = binder.bindOperands(arguments);
+        if (function.equals("pg_typeof") && bound.size() == 1) {
+            OutputColumn value = arguments.get(0) instanceof ColumnReference column
+                    ? binder.column(column.name())
+                    : OutputColumn.of("", bound.get(0));
+            DomainDef.Use domain = value.column().domain();
+            if (domain != null) {
+                return coercer.coerce(Call.of("regtype", new Literal(SqlType.BIGINT, domain.oid())), SqlType.TEXT);
+            }
+        }
         SqlType target = bound.size() == 1 && names.isEmpty() ? castTarget(function) : null;
         if (target != null && Casts.exists(bound.get(0).type(), target)) {
             return cast(bound.get(0), target);

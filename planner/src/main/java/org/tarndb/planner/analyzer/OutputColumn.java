@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.RowField;
 
@@ -11,7 +12,10 @@ import org.tarndb.planner.expr.RowField;
 public record OutputColumn(Expr expr, ResultColumn column) {
     /** Creates a column that does not come from a table. */
     public static OutputColumn of(String label, Expr expr) {
-        return new OutputColumn(expr, new ResultColumn(label, label, expr.type(), expr.nullable(), null));
+        return new OutputColumn(
+                expr,
+                new ResultColumn(label, label, expr.type(), expr.nullable(), null)
+                        .withDomain(expr instanceof DomainCheck cast ? cast.domain() : null));
     }
 
     /** Returns a reference to each column of a row, the first of which has the index {@code offset}. */
@@ -54,7 +58,8 @@ public record OutputColumn(Expr expr, ResultColumn column) {
                         column.type(),
                         column.nullable(),
                         column.table(),
-                        column.autoIncrement()));
+                        column.autoIncrement(),
+                        column.domain()));
     }
 
     /** Returns a column with the same name and origin that is computed by another expression. */
@@ -67,6 +72,7 @@ public record OutputColumn(Expr expr, ResultColumn column) {
                         value.type(),
                         value.nullable(),
                         column.table(),
-                        column.autoIncrement()));
+                        column.autoIncrement(),
+                        value.type().equals(column.type()) ? column.domain() : null));
     }
 }

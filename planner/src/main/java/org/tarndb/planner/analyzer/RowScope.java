@@ -127,7 +127,8 @@ public final class RowScope implements Scope {
                         column.type(),
                         column.nullable(),
                         table.name(),
-                        column.isAutoIncrement()))
+                        column.isAutoIncrement(),
+                        column.domain()))
                 .toList();
     }
 

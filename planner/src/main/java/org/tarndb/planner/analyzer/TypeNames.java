@@ -5,6 +5,10 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -28,8 +32,19 @@ public final class TypeNames {
      * @throws TarnException UNDEFINED_OBJECT if the type does not exist, or an error of {@link BuiltinTypes#find}
      */
     public static SqlType toSqlType(TypeName name, NameResolver names) {
+        ColumnDef declared = declare(name, names);
+        if (declared.domain() != null) {
+            throw StatementErrors.unsupported("a domain in this position", name)
+                    .withHint("Use the base type, and cast the value to the domain.");
+        }
+        return declared.type();
+    }
+
+    /** Resolves a type name like {@link #toSqlType}, but accepts a domain. Returns a column of the type. */
+    public static ColumnDef declare(TypeName name, NameResolver names) {
+        SchemaObject found = BuiltinTypes.names().contains(name.builtinName()) ? null : names.find(name.name());
         SqlType type;
-        if (!BuiltinTypes.names().contains(name.builtinName()) && names.find(name.name()) instanceof TypeDef found) {
+        if (found != null && found.kind() == ObjectKind.TYPE) {
             String schema = found.name().schema();
             // A cached plan is valid only for this user and catalog, so executions need not repeat the check.
             if (!names.path().hasUsage(schema, names.catalog())) {
@@ -38,12 +53,13 @@ public final class TypeNames {
             if (!name.modifiers().isEmpty()) {
                 throw errorAt(name, ErrorCode.SYNTAX_ERROR, "type modifier is not allowed for " + found.describe());
             }
-            type = found.type();
+            type = found instanceof DomainDef domain ? domain.value().type() : ((TypeDef) found).type();
         } else {
             type = builtin(name);
         }
         type = name.ascii() ? collate(type, Collation.C) : type;
-        return name.array() ? SqlType.array(type) : type;
+        return new ColumnDef("value", name.array() ? SqlType.array(type) : type, true, null)
+                .withDomain(found instanceof DomainDef domain ? new DomainDef.Use(domain, name.array()) : null);
     }
 
     /** Applies a COLLATE clause. */

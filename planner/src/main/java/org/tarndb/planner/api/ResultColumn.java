@@ -1,6 +1,7 @@
 package org.tarndb.planner.api;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.type.SqlType;
 
@@ -10,6 +11,7 @@ import org.tarndb.storage.type.SqlType;
  * @param label the alias, or the column name if there is no alias
  * @param name the name of the underlying table column, or the label for an expression
  * @param table the underlying table, or null for an expression
+ * @param domain the domain of a column or cast, whose underlying type is {@code type}, or null
  */
 public record ResultColumn(
         String label,
@@ -17,10 +19,15 @@ public record ResultColumn(
         SqlType type,
         boolean nullable,
         @Nullable ObjectName table,
-        boolean autoIncrement) {
+        boolean autoIncrement,
+        DomainDef.@Nullable Use domain) {
     /** Creates a column whose values do not come from a sequence. */
     public ResultColumn(String label, String name, SqlType type, boolean nullable, @Nullable ObjectName table) {
-        this(label, name, type, nullable, table, false);
+        this(label, name, type, nullable, table, false, null);
+    }
+
+    public ResultColumn withDomain(DomainDef.@Nullable Use newDomain) {
+        return new ResultColumn(label, name, type, nullable, table, autoIncrement, newDomain);
     }
     /** Returns a nullable column that does not come from a table. */
     public static ResultColumn of(String label, SqlType type) {

@@ -43,7 +43,8 @@ public record TableInfo(
             @Nullable String defaultSql,
             boolean autoIncrement,
             boolean generated,
-            @Nullable String comment) {}
+            @Nullable String comment,
+            @Nullable String domain) {}
 
     /** An index. A partial index has the SQL text of its predicate. */
     public record Index(

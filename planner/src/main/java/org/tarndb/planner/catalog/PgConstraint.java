@@ -2,8 +2,10 @@ package org.tarndb.planner.catalog;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -14,6 +16,7 @@ import org.tarndb.storage.catalog.TableDef;
  * A primary key, unique, foreign key or check constraint.
  *
  * @param index the index of a key, the referenced index of a foreign key, or null for a check
+ * @param onDomain whether {@code table} stands for a domain
  */
 public record PgConstraint(
         long oid,
@@ -21,11 +24,24 @@ public record PgConstraint(
         TableDef table,
         @Nullable PgRelation index,
         @Nullable ForeignKeyDef foreignKey,
-        @Nullable CheckDef check) {
+        @Nullable CheckDef check,
+        boolean onDomain) {
+    private static final Pattern WORD = Pattern.compile("'[^']*+'|\"[^\"]*+\"|[\\p{L}\\w$.]++");
+
+    /** Returns the clause that declares a constraint of a domain. */
+    public static String ofDomain(CheckDef check, boolean pretty) {
+        return check.condition().equals(DomainDef.NOT_NULL)
+                ? "NOT NULL"
+                : "CHECK ("
+                        + WORD.matcher(PgExpressions.print(check.sql(), pretty))
+                                .replaceAll(word -> word.group().equals("value") ? "VALUE" : "$0")
+                        + ")";
+    }
+
     /** Returns {@code pg_constraint.contype}. */
     public char type() {
         if (index == null) {
-            return 'c';
+            return Objects.requireNonNull(check).condition().equals(DomainDef.NOT_NULL) ? 'n' : 'c';
         }
         if (foreignKey != null) {
             return 'f';
@@ -60,6 +76,9 @@ public record PgConstraint(
     }
 
     private String condition(PgNames names, boolean pretty) {
+        if (onDomain) {
+            return ofDomain(Objects.requireNonNull(check), pretty);
+        }
         if (index == null) {
             return "CHECK (" + PgExpressions.print(Objects.requireNonNull(check).sql(), pretty) + ")";
         }

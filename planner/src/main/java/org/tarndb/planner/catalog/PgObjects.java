@@ -20,6 +20,7 @@ import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -30,6 +31,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
 /**
@@ -97,6 +99,7 @@ public final class PgObjects {
                     type.type(),
                     type.length(),
                     type.arrayOid(),
+                    null,
                     null));
         }
         catalog.objects().forEach(this::addObject);
@@ -130,7 +133,22 @@ public final class PgObjects {
                     type.type(),
                     TypeOids.length(type.type()),
                     TypeOids.of(SqlType.array(type.type())),
-                    null));
+                    null,
+                    type));
+        } else if (object instanceof DomainDef domain) {
+            SqlType base = domain.value().type();
+            add(new PgType(
+                    oid,
+                    domain.name(),
+                    base,
+                    TypeOids.length(base),
+                    base.kind() == TypeKind.ARRAY ? 0 : oid + 1,
+                    null,
+                    domain));
+            TableDef table = domain.asTable();
+            domain.checks()
+                    .forEach(check -> add(new PgConstraint(
+                            TypeOids.ofObject(check.id()), check.name(), table, null, null, check, true)));
         } else {
             add(PgRelation.of(object));
         }
@@ -151,13 +169,13 @@ public final class PgObjects {
         add(relation);
 
         if (index.constraint() && index.isActive()) {
-            add(new PgConstraint(relation.oid() + 1, index.name(), relation.table(), relation, null, null));
+            add(new PgConstraint(relation.oid() + 1, index.name(), relation.table(), relation, null, null, false));
         }
     }
 
     private void addConstraints(TableDef table) {
         for (CheckDef check : table.checks()) {
-            add(new PgConstraint(TypeOids.ofObject(check.id()), check.name(), table, null, null, check));
+            add(new PgConstraint(TypeOids.ofObject(check.id()), check.name(), table, null, null, check, false));
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             add(new PgConstraint(
@@ -166,7 +184,8 @@ public final class PgObjects {
                     table,
                     relations.get(PgRelation.indexOid(key.referencedTableId(), key.referencedIndexId())),
                     key,
-                    null));
+                    null,
+                    false));
         }
     }
 
@@ -197,7 +216,10 @@ public final class PgObjects {
             case TABLE, VIEW, SEQUENCE, COLUMN -> new Location(PG_CLASS_OID, oid, address.part());
             case TYPE -> new Location(PG_TYPE_OID, oid, 0);
             case DEFAULT ->
-                new Location(PG_ATTRDEF_OID, hashedOid(oid, Objects.requireNonNull(catalog.nameOf(address))), 0);
+                types.containsKey(oid)
+                        ? new Location(PG_TYPE_OID, oid, 0)
+                        : new Location(
+                                PG_ATTRDEF_OID, hashedOid(oid, Objects.requireNonNull(catalog.nameOf(address))), 0);
             case INDEX -> relations.containsKey(indexOid) ? new Location(PG_CLASS_OID, indexOid, 0) : null;
             case CONSTRAINT -> {
                 long constraint = relations.containsKey(indexOid) ? indexOid + 1 : indexOid;

@@ -54,7 +54,7 @@ public record PgRelation(
                         null));
             } else {
                 ColumnDef column = table.columns().get(ordinal);
-                columns.add(new ColumnDef(column.name(), column.type(), true, null));
+                columns.add(new ColumnDef(column.name(), column.type(), true, null).withDomain(column.domain()));
             }
         }
         return new PgRelation(

@@ -1,16 +1,17 @@
 package org.tarndb.planner.catalog;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /**
- * A built-in type, an enum, or an array of either.
+ * A built-in type, an enum, a domain, or an array of one of these.
  *
  * @param arrayOid the OID of the array type, or 0
  * @param element the element type of an array, or null
+ * @param definition the enum or domain that this type or its element is, or null
  */
 public record PgType(
         long oid,
@@ -18,15 +19,21 @@ public record PgType(
         SqlType type,
         int length,
         long arrayOid,
-        @Nullable PgType element) {
+        @Nullable PgType element,
+        @Nullable SchemaObject definition) {
     PgType array() {
-        return new PgType(arrayOid, new ObjectName(name.schema(), "_" + name.name()), SqlType.array(type), -1, 0, this);
+        return new PgType(
+                arrayOid,
+                new ObjectName(name.schema(), "_" + name.name()),
+                SqlType.array(type),
+                -1,
+                0,
+                this,
+                definition);
     }
 
-    /** Returns the enum that this type or its element is, or null for a built-in type. */
-    public @Nullable TypeDef definition() {
-        return type.baseType().kind() == TypeKind.ENUM
-                ? new TypeDef(type.baseType().enumDef())
-                : null;
+    /** Returns the definition if this type is a domain, or null. */
+    public @Nullable DomainDef domain() {
+        return element == null && definition instanceof DomainDef domain ? domain : null;
     }
 }

@@ -54,7 +54,8 @@ public final class RowExpressionBinder {
             return method.apply(new ExpressionBinder(context, RowScope.of(table, null), description), node);
         } catch (TarnException e) {
             throw e.code() == ErrorCode.UNDEFINED_OBJECT
-                    ? e.withDetail("An enum type is visible here only if the expression reads a column of that type.")
+                    ? e.withDetail(
+                            "An enum type is visible here only if the expression reads a column of that type, and a domain never is.")
                     : e;
         }
     }

@@ -56,9 +56,12 @@ public final class SessionRowEvaluator implements RowEvaluator {
     }
 
     @Override
-    public byte[] generate(Catalog catalog, TableDef table, @Nullable Object[] values) {
+    public byte[] generate(Catalog catalog, TableDef table, List<Integer> assigned, @Nullable Object[] values) {
         if (lastAssembler == null || lastAssembler.table() != table) {
             lastAssembler = new TargetTable(table, BindContext.of(catalog, SearchPath.DEFAULT)).assembler();
+        }
+        for (int ordinal : assigned) {
+            lastAssembler.checkDomain(ordinal, values, context.get());
         }
         return lastAssembler.encode(values, context.get());
     }

@@ -83,8 +83,9 @@ public final class ErrorRedaction {
     /** Returns false if DDL on the user's table has violated a foreign key of another user's table. */
     private static boolean ownsSubject(TarnException error, Authorizer user) {
         TarnException.Subject subject = error.subject();
-        SchemaObject table =
-                subject == null ? null : user.catalog().object(new ObjectName(subject.schema(), subject.table()));
+        SchemaObject table = subject == null || subject.table() == null
+                ? null
+                : user.catalog().object(new ObjectName(subject.schema(), subject.table()));
         return table == null || user.owns(ObjectAddress.of(table)) || user.has(table, Privilege.SELECT);
     }
 

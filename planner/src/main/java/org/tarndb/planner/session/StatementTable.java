@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.AddEnumValue;
+import org.tarndb.parser.ast.statement.AlterDomain;
 import org.tarndb.parser.ast.statement.AlterIndexBuild;
 import org.tarndb.parser.ast.statement.AlterIndexOptions;
 import org.tarndb.parser.ast.statement.AlterOwner;
@@ -24,6 +25,7 @@ import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Comment;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.CreateDomain;
 import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
@@ -88,6 +90,7 @@ import org.tarndb.planner.command.ddl.CreateIndexPlan;
 import org.tarndb.planner.command.ddl.CreateViewPlan;
 import org.tarndb.planner.command.ddl.DdlContext;
 import org.tarndb.planner.command.ddl.DdlPlanner;
+import org.tarndb.planner.command.ddl.DomainHandler;
 import org.tarndb.planner.command.ddl.EnumCommands;
 import org.tarndb.planner.command.ddl.GrantExecutor;
 import org.tarndb.planner.command.ddl.ObjectCommands;
@@ -274,6 +277,12 @@ final class StatementTable {
                 "ALTER SEQUENCE",
                 owner(ObjectType.SEQUENCE, AlterSequence::name),
                 ddl(SequenceCommands::alter));
+        define(CreateDomain.class, "CREATE DOMAIN", CHECKED_WHEN_RUN, ddl(DomainHandler::create));
+        define(
+                AlterDomain.class,
+                "ALTER DOMAIN",
+                owner(ObjectType.DOMAIN, AlterDomain::name),
+                ddl(DomainHandler::alter));
         define(CreateEnum.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(EnumCommands::create));
         define(
                 AddEnumValue.class,

@@ -13,6 +13,7 @@ import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -72,7 +73,7 @@ final class TableDescriptions {
             List<TableInfo.Column> columns =
                     session.prepare("SELECT * FROM information_schema." + name).columns().stream()
                             .map(column -> new TableInfo.Column(
-                                    column.name(), column.type(), column.nullable(), null, false, false, null))
+                                    column.name(), column.type(), column.nullable(), null, false, false, null, null))
                             .toList();
             views.add(new TableInfo(
                     TableInfo.SYSTEM_SCHEMA, name, "VIEW", null, columns, List.of(), List.of(), List.of(), () -> 0));
@@ -81,14 +82,16 @@ final class TableDescriptions {
     }
 
     private static TableInfo.Column describeColumn(ColumnDef column, @Nullable String comment) {
+        DomainDef domain = column.scalarDomain();
         return new TableInfo.Column(
                 column.name(),
                 column.type(),
-                column.nullable(),
+                column.isReportedNullable(),
                 column.isGenerated() ? column.defaultSql() : column.displayedDefault(),
                 column.isAutoIncrement(),
                 column.isGenerated(),
-                comment);
+                comment,
+                domain == null ? null : domain.name().name());
     }
 
     private static TableInfo.KeyPart describeKeyColumn(TableDef table, int ordinal, boolean descending) {

@@ -14,6 +14,7 @@ import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
@@ -76,6 +77,9 @@ final class ConstraintViews {
             List<@Nullable Object[]> rows = new ArrayList<>();
             for (TableDef table : InformationSchema.objects(context, TableDef.class)) {
                 source.add(table, context, rows);
+            }
+            if (name.equals("check_constraints")) {
+                DomainViews.visible(context).forEach(domain -> source.add(domain.asTable(), context, rows));
             }
             return rows;
         });
@@ -220,7 +224,11 @@ final class ConstraintViews {
 
     private static void checkConstraints(TableDef table, ExecutionContext context, List<@Nullable Object[]> rows) {
         for (CheckDef check : table.checks()) {
-            rows.add(row(context, table, check.name(), check.sql()));
+            rows.add(row(
+                    context,
+                    table,
+                    check.name(),
+                    check.condition().equals(DomainDef.NOT_NULL) ? "VALUE IS NOT NULL" : check.sql()));
         }
     }
 }

@@ -26,6 +26,7 @@ import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
@@ -77,6 +78,7 @@ public final class InformationSchema {
         addSequencesView();
         addPrivilegesView("table_privileges", true);
         addPrivilegesView("role_table_grants", false);
+        DomainViews.all().forEach(view -> tables.put(view.name(), view));
         ConstraintViews.all().forEach(view -> tables.put(view.name(), view));
         addIndexesView();
         addIndexColumnsView();
@@ -299,8 +301,8 @@ public final class InformationSchema {
         return row;
     }
 
-    private void addColumnsView() {
-        List<Column> columns = List.of(
+    private static List<Column> columnsOfColumnsView() {
+        return List.of(
                 text("table_catalog"),
                 text("table_schema"),
                 text("table_name"),
@@ -314,6 +316,9 @@ public final class InformationSchema {
                 number("numeric_precision_radix"),
                 number("numeric_scale"),
                 number("datetime_precision"),
+                text("domain_catalog"),
+                text("domain_schema"),
+                text("domain_name"),
                 text("udt_schema"),
                 text("udt_name"),
                 text("is_generated"),
@@ -325,7 +330,16 @@ public final class InformationSchema {
                 text("identity_maximum"),
                 text("identity_minimum"),
                 text("identity_cycle"));
-        add("columns", columns, (context, rows) -> {
+    }
+
+    /** Returns a property of the first column of a table, by its name in the view {@code columns}. */
+    static @Nullable Object describeColumn(ExecutionContext context, TableDef table, String property) {
+        return columnRow(context, table, 0)[
+                columnsOfColumnsView().stream().map(Column::name).toList().indexOf(property)];
+    }
+
+    private void addColumnsView() {
+        add("columns", columnsOfColumnsView(), (context, rows) -> {
             for (SchemaObject table : objects(context, SchemaObject.class)) {
                 for (int i = 0; i < table.columns().size(); i++) {
                     rows.add(columnRow(context, table, i));
@@ -343,6 +357,10 @@ public final class InformationSchema {
         Long precision = type.precision() == SqlType.UNSPECIFIED || type.equals(SqlType.NAME)
                 ? null
                 : Long.valueOf(type.precision());
+        DomainDef domain = column.scalarDomain();
+        // The underlying type is the immediate base of a domain, which may be another domain.
+        DomainDef.Use underlying =
+                domain == null ? column.domain() : domain.value().domain();
         String identity = column.generation() == ColumnDef.Generation.IDENTITY_ALWAYS ? "ALWAYS" : "BY DEFAULT";
         return withOptions(
                 column.isIdentity() ? catalog(context).sequenceOf(table, column.name()) : null,
@@ -352,17 +370,25 @@ public final class InformationSchema {
                 column.name(),
                 (long) table.columnNumber(ordinal),
                 column.displayedDefault(),
-                yesNo(column.nullable()),
-                kind.sqlName(),
+                yesNo(column.isReportedNullable()),
+                underlying != null && !underlying.array() ? "USER-DEFINED" : kind.sqlName(),
                 kind.isCharacter() ? precision : null,
                 decimal ? precision : binaryPrecision(kind),
                 kind.isNumeric() ? Long.valueOf(decimal ? 10 : 2) : null,
                 kind.isInteger() || (decimal && precision != null) ? Long.valueOf(type.scale()) : null,
                 datetimePrecision(type),
-                type.baseType().kind() == TypeKind.ENUM
-                        ? type.baseType().enumDef().schema()
-                        : Catalog.PG_CATALOG,
-                type.shortName(),
+                domain == null ? null : database(context),
+                domain == null ? null : domain.name().schema(),
+                domain == null ? null : domain.name().name(),
+                underlying != null
+                        ? underlying.definition().name().schema()
+                        : type.baseType().kind() == TypeKind.ENUM
+                                ? type.baseType().enumDef().schema()
+                                : Catalog.PG_CATALOG,
+                underlying == null
+                        ? type.shortName()
+                        : (underlying.array() ? "_" : "")
+                                + underlying.definition().name().name(),
                 column.isGenerated() ? "ALWAYS" : "NEVER",
                 column.isGenerated() ? column.defaultSql() : null,
                 yesNo(column.isIdentity()),

@@ -13,6 +13,7 @@ import org.tarndb.planner.catalog.PgObjects.Location;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -95,8 +96,12 @@ final class PgConstraintViews {
                 .column("condeferred bool", ofForeignKey(ForeignKeyDef::initiallyDeferred, false))
                 .column("conenforced bool", ofForeignKey(ForeignKeyDef::isEnforced, true))
                 .column("convalidated bool", PgConstraint::isValidated)
-                .column("conrelid oid", c -> TypeOids.ofObject(c.table().id()))
-                .constants("contypid oid=0")
+                .column(
+                        "conrelid oid",
+                        c -> c.onDomain() ? 0 : TypeOids.ofObject(c.table().id()))
+                .column(
+                        "contypid oid",
+                        c -> c.onDomain() ? TypeOids.ofObject(c.table().id()) : 0)
                 .column("conindid oid", c -> c.index() == null ? 0 : c.index().oid())
                 .constants("conparentid oid=0")
                 .column("confrelid oid", ofForeignKey(key -> TypeOids.ofObject(key.referencedTableId()), 0))
@@ -106,13 +111,17 @@ final class PgConstraintViews {
                 .constants("conislocal bool=t, coninhcount int2=0")
                 .column("connoinherit bool", c -> c.check() == null)
                 .constants("conperiod bool=f")
-                .column("conkey int2[]", c -> numbers(c.table(), c.columns()))
+                .column("conkey int2[]", c -> c.onDomain() ? null : numbers(c.table(), c.columns()))
                 .column(
                         "confkey int2[]",
                         c -> c.foreignKey() == null
                                 ? null
                                 : numbers(Objects.requireNonNull(c.index()).table(), c.indexColumns()))
-                .column("conbin text", c -> c.check() == null ? null : c.check().sql());
+                .column(
+                        "conbin text",
+                        c -> c.check() == null || c.type() == 'n'
+                                ? null
+                                : c.check().sql());
     }
 
     private static ViewBuilder.Property<PgConstraint> ofForeignKey(
@@ -164,7 +173,7 @@ final class PgConstraintViews {
         List<Edge> edges = new ArrayList<>();
         Location own = Objects.requireNonNull(objects.locate(ObjectAddress.of(object)));
         PgType type = objects.type(own.oid());
-        if (type != null) {
+        if (type != null && type.arrayOid() != 0) {
             edges.add(new Edge(new Location(PgObjects.PG_TYPE_OID, type.arrayOid(), 0), own, Dependency.Type.INTERNAL));
         } else if (object.kind() == ObjectKind.VIEW) {
             edges.add(new Edge(ruleOf(object), own, Dependency.Type.INTERNAL));
@@ -183,13 +192,17 @@ final class PgConstraintViews {
                                     .get(object.ordinalOfNumber(source.part()))
                                     .typeOid(),
                             0)
-                    : objects.locate(target);
+                    : object instanceof DomainDef domain
+                                    && source.kind() == ObjectKind.TYPE
+                                    && target.kind() == ObjectKind.TYPE
+                            ? new Location(PgObjects.PG_TYPE_OID, domain.value().typeOid(), 0)
+                            : objects.locate(target);
             boolean impliedByColumn = source.kind() == ObjectKind.VIEW
                     && target.kind().hasRows()
                     && dependencies.stream()
                             .anyMatch(other -> other.referenced().kind() == ObjectKind.COLUMN
                                     && other.referenced().id() == target.id());
-            if (from != null && to != null && !impliedByColumn) {
+            if (from != null && to != null && !from.equals(to) && !impliedByColumn) {
                 edges.add(new Edge(from, to, dependency.type()));
             }
         }

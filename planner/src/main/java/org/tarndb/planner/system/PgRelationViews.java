@@ -138,7 +138,7 @@ final class PgRelationViews {
                 .column("atttypid oid", a -> a.dropped ? 0 : a.column.typeOid())
                 .column("attlen int2", a -> TypeOids.length(a.type()))
                 .column("attnum int2", Attribute::number)
-                .column("atttypmod int4", a -> TypeOids.modifier(a.type()))
+                .column("atttypmod int4", a -> a.column.domain() == null ? TypeOids.modifier(a.type()) : -1)
                 .column("attndims int2", a -> a.type().kind() == TypeKind.ARRAY ? 1 : 0)
                 .column("attstorage text", a -> PgTypeViews.storage(a.type()))
                 .constants("attcompression text=")

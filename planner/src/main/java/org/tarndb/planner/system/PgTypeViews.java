@@ -7,12 +7,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.FunctionInfo;
+import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.function.builtin.PgFunctions;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
@@ -43,11 +46,15 @@ final class PgTypeViews {
                 .column("typowner oid", (t, scan) -> scan.ownerOid(t.definition()))
                 .column("typlen int2", PgType::length)
                 .column("typbyval bool", t -> t.length() > 0 && t.length() <= Long.BYTES)
-                .column("typtype text", t -> switch (t.type().kind().category()) {
-                    case 'E' -> 'e';
-                    case 'P', 'X' -> 'p';
-                    default -> 'b';
-                })
+                .column(
+                        "typtype text",
+                        t -> t.domain() != null
+                                ? 'd'
+                                : switch (t.type().kind().category()) {
+                                    case 'E' -> 'e';
+                                    case 'P', 'X' -> 'p';
+                                    default -> 'b';
+                                })
                 .column("typcategory text", t -> t.type().kind().category())
                 .constants("typisdefined bool=t")
                 .column("typdelim text", t -> ',')
@@ -58,9 +65,26 @@ final class PgTypeViews {
                 .column("typarray oid", PgType::arrayOid)
                 .column("typinput regproc", t -> t.element() == null ? new NamedOid(0, "-") : PgFunctions.ARRAY_IN)
                 .column("typstorage text", t -> storage(t.type()))
-                .constants("typnotnull bool=f, typbasetype oid=0, typtypmod int4=-1, typndims int4=0")
+                .column("typnotnull bool", ofDomain(domain -> domain.notNull() != null, false))
+                .column("typbasetype oid", ofDomain(domain -> domain.value().typeOid(), 0))
+                .column(
+                        "typtypmod int4",
+                        ofDomain(
+                                domain -> domain.value().domain() == null
+                                        ? TypeOids.modifier(domain.value().type())
+                                        : -1,
+                                -1))
+                .column(
+                        "typndims int4",
+                        ofDomain(domain -> domain.value().type().kind() == TypeKind.ARRAY ? 1 : 0, 0))
                 .column("typcollation oid", t -> collation(t.type()))
-                .constants("typdefault text, typacl text[]");
+                .column("typdefault text", ofDomain(domain -> PgExpressions.defaultOf(domain.value()), null))
+                .constants("typacl text[]");
+    }
+
+    private static ViewBuilder.Property<PgType> ofDomain(
+            ViewBuilder.Property<DomainDef> property, @Nullable Object otherwise) {
+        return type -> type.domain() == null ? otherwise : property.of(type.domain());
     }
 
     /** Returns PostgreSQL's default storage mode for a type. */

@@ -11,13 +11,15 @@ import org.tarndb.storage.type.TypeOids;
  * A column definition.
  *
  * @param expression the default, an identity column's {@code nextval} call, a generated column's expression, or null
+ * @param domain the declared type if it is a domain or an array of one; {@code type} is then the underlying type
  */
 public record ColumnDef(
         @Stored(1) String name,
         @Stored(2) SqlType type,
         @Stored(3) boolean nullable,
         @Stored(value = 4, nullable = true) @Nullable StoredSql expression,
-        @Stored(5) Generation generation) {
+        @Stored(5) Generation generation,
+        @Stored(value = 6, nullable = true) DomainDef.@Nullable Use domain) {
     /** The GENERATED clause. */
     public enum Generation {
         NONE,
@@ -30,7 +32,7 @@ public record ColumnDef(
 
     /** Creates a column without a GENERATED clause, whose default uses no object. */
     public ColumnDef(String name, SqlType type, boolean nullable, @Nullable String defaultSql) {
-        this(name, type, nullable, defaultSql == null ? null : new StoredSql(defaultSql), Generation.NONE);
+        this(name, type, nullable, defaultSql == null ? null : new StoredSql(defaultSql), Generation.NONE, null);
     }
 
     /** Returns the columns with their types updated, or null if the function returns each of its arguments. */
@@ -48,17 +50,43 @@ public record ColumnDef(
         SqlType current = !used.isEmpty() && catalog.object(used.get(0).id()) instanceof TypeDef found
                 ? found.refresh(type)
                 : type;
-        return current == type ? this : withType(current);
+        ColumnDef column = current == type ? this : withType(current);
+        return domain != null
+                        && catalog.object(domain.definition().id()) instanceof DomainDef newest
+                        && newest != domain.definition()
+                ? column.withDomain(new DomainDef.Use(newest, domain.array()))
+                : column;
     }
 
     /** Returns the user-defined type that the column is declared with, if any. */
     public List<SchemaObject> typeDefinitions() {
-        return List.copyOf(TypeDef.usedBy(List.of(type)));
+        return domain == null ? List.copyOf(TypeDef.usedBy(List.of(type))) : List.of(domain.definition());
     }
 
     /** Returns the OID of the declared type. */
     public long typeOid() {
-        return TypeOids.of(type);
+        return domain == null ? TypeOids.of(type) : domain.oid();
+    }
+
+    /** Returns the declared type if it is a domain and not an array of one, or null. */
+    public @Nullable DomainDef scalarDomain() {
+        return domain == null || domain.array() ? null : domain.definition();
+    }
+
+    /** Returns the text of the column's expression or else of its domain's default, or null. */
+    public @Nullable String effectiveDefault() {
+        DomainDef declared = scalarDomain();
+        return expression == null && declared != null ? declared.value().defaultSql() : defaultSql();
+    }
+
+    /** Returns whether neither the column nor its domain is declared NOT NULL. */
+    public boolean isReportedNullable() {
+        DomainDef declared = scalarDomain();
+        return nullable && (declared == null || declared.notNull() == null);
+    }
+
+    public ColumnDef withDomain(DomainDef.@Nullable Use newDomain) {
+        return new ColumnDef(name, type, nullable, expression, generation, newDomain);
     }
 
     /** Returns the text of the {@link #expression}, or null. */
@@ -67,24 +95,24 @@ public record ColumnDef(
     }
 
     public ColumnDef withName(String newName) {
-        return new ColumnDef(newName, type, nullable, expression, generation);
+        return new ColumnDef(newName, type, nullable, expression, generation, domain);
     }
 
     public ColumnDef withType(SqlType newType) {
-        return new ColumnDef(name, newType, nullable, expression, generation);
+        return new ColumnDef(name, newType, nullable, expression, generation, domain);
     }
 
     public ColumnDef withNullable(boolean newNullable) {
-        return new ColumnDef(name, type, newNullable, expression, generation);
+        return new ColumnDef(name, type, newNullable, expression, generation, domain);
     }
 
     /** Returns a copy with the default expression replaced, or removed if {@code sql} is null. */
     public ColumnDef withDefault(@Nullable StoredSql sql) {
-        return new ColumnDef(name, type, nullable, sql, generation);
+        return new ColumnDef(name, type, nullable, sql, generation, domain);
     }
 
     public ColumnDef withGeneration(Generation newGeneration) {
-        return new ColumnDef(name, type, nullable, expression, newGeneration);
+        return new ColumnDef(name, type, nullable, expression, newGeneration, domain);
     }
 
     /** Returns whether the default is the next value of a sequence. */

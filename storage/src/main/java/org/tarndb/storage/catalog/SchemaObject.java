@@ -5,7 +5,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** An object that has an ID and belongs to a schema, such as a table or a type. Implementations are immutable. */
-public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, TypeDef {
+public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, TypeDef, DomainDef {
     /** Returns the object ID, which survives renames and is never reused. */
     long id();
 

@@ -25,10 +25,10 @@ public final class TarnException extends RuntimeException {
     /** A location in the statement text. Lines and columns start at 1. */
     public record Position(int line, int column) implements Serializable {}
 
-    /** The table and the column or constraint that a constraint violation concerns. */
+    /** The table and the column or constraint that a constraint violation concerns. A domain has no table. */
     public record Subject(
             String schema,
-            String table,
+            @Nullable String table,
             @Nullable String column,
             @Nullable String constraint) implements Serializable {}
 

@@ -177,13 +177,14 @@ final class ReferentialActions {
             }
             values[columns.get(i)] = references[i];
         }
-        boolean generated = table.columns().stream().anyMatch(ColumnDef::isGenerated);
+        boolean evaluates =
+                table.columns().stream().anyMatch(column -> column.isGenerated() || column.domain() != null);
         target.update(
                 table,
                 key,
                 current,
-                generated
-                        ? statement.transaction().evaluator().generate(statement.catalog(), table, values)
+                evaluates
+                        ? statement.transaction().evaluator().generate(statement.catalog(), table, columns, values)
                         : table.layout().encode(values));
     }
 

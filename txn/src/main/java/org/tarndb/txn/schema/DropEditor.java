@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.DropSet;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -110,8 +111,10 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
                                 table(address.id()),
                                 requireNonNull(table(address.id()).index(address.part())));
             case CONSTRAINT ->
-                () -> schema.constraints()
-                        .remove(table(address.id()), address.part(), requireNonNull(catalog.nameOf(address)));
+                catalog.containerOf(address) instanceof DomainDef domain
+                        ? () -> schema.replaceObject(domain.withoutCheck(address.part()))
+                        : () -> schema.constraints()
+                                .remove(table(address.id()), address.part(), requireNonNull(catalog.nameOf(address)));
             case DEFAULT -> () -> new TableEditor(statement, schema).removeDefault(table(address.id()), address.part());
             case COLUMN -> () -> new TableEditor(statement, schema).removeColumn(table(address.id()), address.part());
         };

@@ -1,14 +1,17 @@
 package org.tarndb.txn.schema;
 
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.DropSet;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
@@ -228,7 +231,24 @@ public final class SchemaEditor {
         }
     }
 
+    /** Locks the objects whose definitions embed a domain, and returns them. This excludes the tables' writers (S1). */
+    public Set<SchemaObject> lockUsersOf(DomainDef domain) {
+        Set<SchemaObject> users = new LinkedHashSet<>();
+        for (SchemaObject user : statement.catalog().usersOf(ObjectAddress.of(domain))) {
+            lock(user);
+            users.add(user);
+            if (user instanceof DomainDef derived
+                    && derived.value().typeDefinitions().stream().anyMatch(base -> base.id() == domain.id())) {
+                users.addAll(lockUsersOf(derived));
+            }
+        }
+        return users;
+    }
+
     private void putObject(SchemaObject object) {
+        if (object instanceof DomainDef domain) {
+            lockUsersOf(domain);
+        }
         statement.changeCatalog(new CatalogChange.PutObject(object));
         if (object instanceof SequenceDef sequence) {
             transaction.context().sequences.register(sequence, transaction.id());

@@ -21,7 +21,7 @@ public interface RowEvaluator {
         }
 
         @Override
-        public byte[] generate(Catalog catalog, TableDef table, @Nullable Object[] values) {
+        public byte[] generate(Catalog catalog, TableDef table, List<Integer> assigned, @Nullable Object[] values) {
             throw noEvaluator(table);
         }
 
@@ -41,6 +41,6 @@ public interface RowEvaluator {
     @Nullable
     Object[] defaults(TableDef table, List<Integer> ordinals);
 
-    /** Computes the generated columns of a row and encodes it. */
-    byte[] generate(Catalog catalog, TableDef table, @Nullable Object[] values);
+    /** Checks the domains of the assigned columns, computes the generated columns, and encodes the row. */
+    byte[] generate(Catalog catalog, TableDef table, List<Integer> assigned, @Nullable Object[] values);
 }

@@ -7,6 +7,7 @@ public enum ObjectType {
     VIEW,
     SEQUENCE,
     TYPE,
+    DOMAIN,
     INDEX,
     COLUMN,
     CONSTRAINT

@@ -26,6 +26,7 @@ import org.tarndb.parser.ast.statement.Assignment;
 import org.tarndb.parser.ast.statement.Insert.Overriding;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DefaultBinder;
+import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
@@ -53,8 +54,12 @@ public final class TargetTable {
     /** Binds the generated columns and returns the table's row assembler. */
     public RowAssembler assembler() {
         List<ColumnValue> generated = new ArrayList<>();
+        List<ColumnValue> checks = new ArrayList<>();
         for (int i = 0; i < table.columns().size(); i++) {
             ColumnDef column = column(i);
+            if (column.domain() != null && column.domain().hasConstraints()) {
+                checks.add(new ColumnValue(i, DomainBinder.checkColumn(column, i, context)));
+            }
             if (column.isGenerated()) {
                 Expression node = new SqlParser().parseExpression(Objects.requireNonNull(column.defaultSql()));
                 generated.add(new ColumnValue(
@@ -64,7 +69,7 @@ public final class TargetTable {
                                 .bindAssigned(node, column))));
             }
         }
-        return new RowAssembler(table, generated);
+        return new RowAssembler(table, generated, checks);
     }
 
     ColumnDef column(int ordinal) {
@@ -124,7 +129,7 @@ public final class TargetTable {
             row.put(ordinal, new ColumnValue(ordinal, value));
         }
         for (int i = 0; i < table.columns().size(); i++) {
-            if (column(i).defaultSql() != null) {
+            if (column(i).defaultSql() != null || (column(i).domain() != null)) {
                 row.computeIfAbsent(i, this::defaultOf);
             }
         }

@@ -134,7 +134,8 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             Expr value = query.columns().get(columns.size()).expr();
             columns.add(new OutputColumn(
                     value,
-                    new ResultColumn(column.name(), column.name(), value.type(), value.nullable(), view.name())));
+                    new ResultColumn(column.name(), column.name(), value.type(), value.nullable(), view.name())
+                            .withDomain(column.domain())));
         }
         return new AnalyzedQuery(query.input(), columns);
     }

@@ -132,20 +132,23 @@ record CopyFromPlan(
         private boolean convertField(int index, int ordinal, @Nullable Object[] row) {
             Object field = records.field(index);
             if (records.isDefault(index)) {
-                if (target.table().columns().get(ordinal).defaultSql() == null) {
+                if (target.table().columns().get(ordinal).effectiveDefault() == null) {
                     throw RecordReader.badFormat("unexpected default marker for a column without a default");
                 }
                 target.assign(defaults.get(ordinal), unused -> null, row, context);
-            } else if (field != null) {
+            } else {
                 if (field instanceof String text) {
                     CopyFiles.requireDecoded(text, options.encoding);
                 }
                 try {
-                    row[ordinal] = target.assign(
-                            ordinal,
-                            field,
-                            records.type(index),
-                            context.session().zone());
+                    row[ordinal] = field == null
+                            ? null
+                            : target.assign(
+                                    ordinal,
+                                    field,
+                                    records.type(index),
+                                    context.session().zone());
+                    target.checkDomain(ordinal, row, context);
                 } catch (TarnException e) { // The cause is the same error without the column name.
                     skipOrThrow(e.getCause() instanceof TarnException cause ? cause : e);
                     return false;
@@ -155,7 +158,7 @@ record CopyFromPlan(
         }
 
         private void skipOrThrow(TarnException error) {
-            if (options.rejectLimit == 0 || !error.code().sqlState().startsWith("22")) {
+            if (options.rejectLimit == 0 || !error.code().sqlState().matches("2[23].*")) {
                 throw error;
             }
             if (++skipped > options.rejectLimit) {

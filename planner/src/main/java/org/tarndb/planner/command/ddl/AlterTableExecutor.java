@@ -19,11 +19,14 @@ import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.BoundRowExpression;
 import org.tarndb.planner.constraint.CompiledRowExpression;
 import org.tarndb.planner.constraint.RowExpressionService;
+import org.tarndb.planner.exec.modify.ColumnValue;
+import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
@@ -191,11 +194,33 @@ final class AlterTableExecutor {
                     .compile();
             using = new TableAlteration.Using(value.type(), row -> compiled.evaluate(current.layout(), row, context));
         }
+        if (column.domain() != null && column.domain().hasConstraints()) {
+            int ordinal = current.ordinalOf(column.name());
+            TableAlteration.Using source = using != null
+                    ? using
+                    : new TableAlteration.Using(
+                            current.columns().get(ordinal).type(),
+                            row -> current.layout().get(row, ordinal));
+            RowExpr check = domainCheck(column);
+            using = new TableAlteration.Using(column.type(), row -> {
+                Object converted = Casts.assign(
+                        source.value().apply(row),
+                        source.type(),
+                        column.type(),
+                        table.name() + "." + column.name(),
+                        context.session().zone());
+                return check.evaluate(unused -> converted, context);
+            });
+        }
         alter(new TableAlteration.ChangeType(
                 current.ordinalOf(column.name()),
                 column.type(),
                 context.session().zone(),
                 using));
+    }
+
+    private RowExpr domainCheck(ColumnDef column) {
+        return new ColumnValue(0, DomainBinder.checkColumn(column, 0, ddl.newBindContext())).value();
     }
 
     private void addColumn(AlterTableAction.AddColumn add) {
@@ -216,14 +241,22 @@ final class AlterTableExecutor {
             change(column);
         } else {
             StatementContext context = ddl.session().context();
-            alter(new TableAlteration.AddColumn(
-                    column,
-                    Casts.assign(
-                            ExprCompiler.compile(value).value(context),
-                            value.type(),
-                            column.type(),
-                            table.name() + "." + column.name(),
-                            context.session().zone())));
+            Object missing = Casts.assign(
+                    ExprCompiler.compile(value).value(context),
+                    value.type(),
+                    column.type(),
+                    table.name() + "." + column.name(),
+                    context.session().zone());
+            try {
+                if (column.domain() != null) {
+                    domainCheck(column).evaluate(unused -> missing, context);
+                }
+            } catch (TarnException e) { // The value matters only if a row receives it.
+                ddl.schema().constraints().checkRows(table, (key, row) -> {
+                    throw e;
+                });
+            }
+            alter(new TableAlteration.AddColumn(column, missing));
         }
         ddl.renames().updateViews(table);
         addConstraints(node.constraints(), false);
@@ -231,7 +264,7 @@ final class AlterTableExecutor {
 
     private Expr bindDefault(ColumnDef column) {
         return columns.bind(
-                new SqlParser().parseExpression(Objects.requireNonNullElse(column.defaultSql(), "NULL")),
+                new SqlParser().parseExpression(Objects.requireNonNullElse(column.effectiveDefault(), "NULL")),
                 column.isGenerated() ? table : null,
                 column,
                 "DEFAULT expressions");
@@ -332,6 +365,11 @@ final class AlterTableExecutor {
                 ErrorCode.INVALID_DEFINITION,
                 "is generated, so USING is not allowed");
         if (column.isIdentity()) {
+            require(
+                    column.domain() == null,
+                    set,
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    "is an identity column, so its type must be an integer type");
             new SequenceCommands(ddl, List.of()).alter(sequenceOf(column), column.type());
         }
         require(
@@ -351,6 +389,7 @@ final class AlterTableExecutor {
         }
         StoredExpressions.validateIndexes(current, ordinal, column.type());
         convert(column, value);
+        change(ddl.current(table).columns().get(ordinal).withDomain(column.domain()));
     }
 
     /** Binds the default or generation expression of a column under its new type. */

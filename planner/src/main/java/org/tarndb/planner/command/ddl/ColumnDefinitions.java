@@ -102,7 +102,8 @@ final class ColumnDefinitions {
 
     /** Returns a column with another declared type. */
     ColumnDef withType(ColumnDef column, TypeName name) {
-        ColumnDef typed = column.withType(TypeNames.toSqlType(name, ddl.names()));
+        ColumnDef declared = TypeNames.declare(name, ddl.names());
+        ColumnDef typed = column.withType(declared.type()).withDomain(declared.domain());
         if (typed.type().isPseudoType()) {
             throw StatementErrors.unsupported("a column of type " + typed.type(), name);
         }
@@ -110,6 +111,12 @@ final class ColumnDefinitions {
     }
 
     ColumnDef withIdentity(ColumnDef column, ColumnDefinition.Identity identity) {
+        if (column.domain() != null) {
+            throw errorAt(
+                    identity,
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    "identity column type must be smallint, integer, or bigint");
+        }
         return withSequence(column, identity.options()).withGeneration(identity(identity.always()));
     }
 
@@ -142,7 +149,11 @@ final class ColumnDefinitions {
         BindContext context = ddl.newBindContext();
         Expr bound = new ExpressionBinder(context, new RowScope(), "DEFAULT expressions").bindAssigned(value, column);
         StoredSql sql = ddl.store(value, table, null, context);
-        return column.withDefault(bound instanceof Literal literal && literal.value() == null ? null : sql);
+        // A null default matters only if it overrides that of a domain.
+        return column.withDefault(
+                bound instanceof Literal literal && literal.value() == null && column.scalarDomain() == null
+                        ? null
+                        : sql);
     }
 
     /** Binds an expression that is assigned to a column. Its column references are the ordinals of {@code row}. */

@@ -17,6 +17,7 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.DropSet;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -120,7 +121,11 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         if (!Catalog.isSystemSchema(schema)) {
             names().requireSchema(schema);
         }
-        SchemaObject object = names().require(name, ObjectKind.valueOf(type.name()));
+        SchemaObject object =
+                names().require(name, type == ObjectType.DOMAIN ? ObjectKind.TYPE : ObjectKind.valueOf(type.name()));
+        if (type == ObjectType.DOMAIN && !(object instanceof DomainDef)) {
+            throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a domain");
+        }
         schema().lock(object, mode);
         return catalog().object(object.id());
     }

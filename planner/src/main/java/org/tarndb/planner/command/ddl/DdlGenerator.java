@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
@@ -71,9 +72,7 @@ public final class DdlGenerator {
     }
 
     private String column(TableDef table, ColumnDef column) {
-        String definition = quote(column.name()) + " " + type(column.type())
-                + (Collation.of(column.type()) == Collation.C ? " COLLATE \"C\"" : "")
-                + (column.nullable() ? "" : " NOT NULL");
+        String definition = quote(column.name()) + " " + declaredType(column) + (column.nullable() ? "" : " NOT NULL");
         String source = valueSource(column);
         if (source == null) {
             return definition;
@@ -84,6 +83,12 @@ public final class DdlGenerator {
                     + ")";
         }
         return definition + (column.isGenerated() ? " " + source : defaultClause(source));
+    }
+
+    static String declaredType(ColumnDef column) {
+        DomainDef.Use domain = column.domain();
+        return (domain == null ? type(column.type()) : name(domain.definition()) + (domain.array() ? "[]" : ""))
+                + (Collation.of(column.type()) == Collation.C ? " COLLATE \"C\"" : "");
     }
 
     /** Returns the name of a type that is valid under every search path. */
@@ -177,7 +182,10 @@ public final class DdlGenerator {
             case SCHEMA, DATABASE, PUBLISHED_TABLE -> quote(name);
             case TABLE, VIEW, SEQUENCE, TYPE, INDEX -> sibling(catalog.containerOf(address), name);
             case COLUMN, DEFAULT -> name(catalog.containerOf(address)) + "." + quote(name);
-            case CONSTRAINT -> quote(name) + " ON " + name(catalog.containerOf(address));
+            case CONSTRAINT ->
+                quote(name)
+                        + (catalog.table(address.id()) == null ? " ON DOMAIN " : " ON ")
+                        + name(catalog.containerOf(address));
         };
     }
 

@@ -1,8 +1,9 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.AddEnumValue;
@@ -69,7 +70,10 @@ public final class EnumCommands {
     }
 
     private static TypeDef lock(DdlContext ddl, QualifiedName name) {
-        return (TypeDef) Objects.requireNonNull(ddl.lock(name, ObjectType.TYPE, false));
+        if (ddl.lock(name, ObjectType.TYPE, false) instanceof TypeDef type) {
+            return type;
+        }
+        throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is not an enum");
     }
 
     /** A rewriter that prints the literals of an enum, and of its array type, with the new labels. */

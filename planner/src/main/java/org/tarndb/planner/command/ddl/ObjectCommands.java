@@ -201,7 +201,10 @@ public final class ObjectCommands {
         if (member == null) {
             return ObjectAddress.of(lockToComment(ddl, node, node.type()));
         }
-        SchemaObject relation = lockToComment(ddl, node, ddl.actualType(node.name(), ObjectType.TABLE));
+        SchemaObject relation = lockToComment(
+                ddl,
+                node,
+                ddl.actualType(node.name(), node.type() == ObjectType.DOMAIN ? node.type() : ObjectType.TABLE));
         if (node.type() == ObjectType.COLUMN) {
             return ObjectAddress.column(relation, NameResolver.requireColumn(relation, member));
         }

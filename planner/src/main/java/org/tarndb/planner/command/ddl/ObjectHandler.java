@@ -4,6 +4,7 @@ import java.util.function.Function;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 
@@ -19,7 +20,7 @@ interface ObjectHandler<T extends SchemaObject> {
                     case TABLE -> new TableHandler();
                     case VIEW -> new ViewHandler();
                     case SEQUENCE -> new SequenceHandler();
-                    case TYPE -> new TypeHandler();
+                    case TYPE -> object instanceof DomainDef ? new DomainHandler() : new TypeHandler();
                     case SCHEMA, DATABASE, INDEX, COLUMN, CONSTRAINT, DEFAULT, PUBLISHED_TABLE ->
                         throw new IllegalArgumentException(object.kind() + " is not a schema object");
                 };

@@ -165,10 +165,11 @@ public final class TableCommands {
                         "column \"" + result.label() + "\" has pseudo-type record");
             }
             columns.add(ddl.lockType(new ColumnDef(
-                    names.get(columns.size()).text(),
-                    type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type,
-                    true,
-                    null)));
+                            names.get(columns.size()).text(),
+                            type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type,
+                            true,
+                            null)
+                    .withDomain(result.domain())));
         }
         requireColumnNames(names);
         return columns;

@@ -29,9 +29,20 @@ public final class RowAssembler {
     private final ColumnDef[] columns;
     private final String[] labels;
     private final List<ColumnValue> generated;
+    /** The domain check of each column, or null. */
+    private final @Nullable RowExpr[] checks;
 
-    /** Creates an assembler. The column references in {@code generated} are ordinals. */
+    /** Creates an assembler that checks no domains. */
     public RowAssembler(TableDef table, List<ColumnValue> generated) {
+        this(table, generated, List.of());
+    }
+
+    /** Creates an assembler. The column references in {@code generated} and {@code domainChecks} are ordinals. */
+    public RowAssembler(TableDef table, List<ColumnValue> generated, List<ColumnValue> domainChecks) {
+        this.checks = new RowExpr[table.columns().size()];
+        for (ColumnValue check : domainChecks) {
+            checks[check.ordinal()] = check.value();
+        }
         this.generated = List.copyOf(generated);
         this.table = table;
         List<ColumnDef> defs = table.columns();
@@ -80,6 +91,17 @@ public final class RowAssembler {
         } else {
             row[ordinal] = assign(ordinal, column.value().evaluate(input, context), expr.type(), zone);
         }
+        if (!columns[ordinal].isGenerated()) { // A generated column holds a placeholder until the row is encoded.
+            checkDomain(ordinal, row, context);
+        }
+    }
+
+    /** Checks an assigned value against the domain of its column. Throws CHECK_VIOLATION or NOT_NULL_VIOLATION. */
+    public void checkDomain(int ordinal, @Nullable Object[] row, EvaluationContext context) {
+        RowExpr check = checks[ordinal];
+        if (check != null) {
+            check.evaluate(column -> row[column], context);
+        }
     }
 
     private static boolean canSkipParameterCast(TypeKind parameter, TypeKind column) {
@@ -105,6 +127,7 @@ public final class RowAssembler {
     public byte[] encode(@Nullable Object[] values, EvaluationContext context) {
         for (ColumnValue column : generated) {
             assign(column, ordinal -> values[ordinal], values, context);
+            checkDomain(column.ordinal(), values, context);
         }
         long bytes = 0;
         for (int i = 0; i < values.length; i++) {

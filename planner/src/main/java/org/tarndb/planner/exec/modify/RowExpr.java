@@ -45,8 +45,7 @@ public final class RowExpr {
         return Boolean.TRUE.equals(evaluate(input, context));
     }
 
-    @Nullable
-    Object evaluate(Input input, EvaluationContext context) {
+    public @Nullable Object evaluate(Input input, EvaluationContext context) {
         if (source instanceof Literal literal) {
             return literal.value();
         }

@@ -1,0 +1,34 @@
+a: CREATE DOMAIN d AS int; CREATE DOMAIN e AS d; CREATE TABLE t (v e)
+a: BEGIN; INSERT INTO t VALUES (0)
+--> a: 1
+b: ALTER DOMAIN d ADD CHECK (VALUE > 0)
+--> b waits
+a: COMMIT
+--> b: error 23514
+
+a: CREATE DOMAIN d AS int; CREATE DOMAIN e AS d; CREATE TABLE t (v e)
+a: BEGIN; ALTER DOMAIN d ADD CHECK (VALUE > 0)
+b: INSERT INTO t VALUES (0)
+--> b waits
+a: COMMIT
+--> b: error 23514
+b: SELECT count(*) FROM t
+--> b: [[0]]
+
+a: CREATE DOMAIN d AS int; CREATE TABLE t (v d)
+a: BEGIN; ALTER DOMAIN d SET NOT NULL
+b: INSERT INTO t VALUES (NULL)
+--> b waits
+a: ROLLBACK
+--> b: 1
+b: SELECT count(*) FROM t
+--> b: [[1]]
+
+a: CREATE DOMAIN d AS int; CREATE TABLE t (v d)
+a: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1
+--> a: [[1]]
+b: INSERT INTO t VALUES (0)
+--> b: 1
+a: ALTER DOMAIN d ADD CHECK (VALUE > 0)
+--> a: error 23514
+a: ROLLBACK
