@@ -6,27 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.CheckTable;
-import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.SetConstraints;
-import org.tarndb.parser.ast.statement.SetSchema;
-import org.tarndb.parser.ast.statement.SetTransaction;
-import org.tarndb.parser.ast.statement.SetVariable;
 import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.constraint.CheckCondition;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
-import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectName;
@@ -41,33 +34,12 @@ import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
 
-/** Planner for transaction control, session and maintenance statements. Stateless and thread-safe. */
+/** Planner for SHOW, SET CONSTRAINTS and CHECK TABLE. Stateless and thread-safe. */
 public final class CommandPlanner {
     private static final List<ResultColumn> CHECK_TABLE_COLUMNS = List.of(
             ListRows.text("status"), ListRows.text("object"), ListRows.number("entries"), ListRows.text("detail"));
 
     private CommandPlanner() {}
-
-    public static CommandPlan setSchema(SetSchema node) {
-        return Command.of(session ->
-                session.setVariable("search_path", Identifiers.quote(node.name().text()), false));
-    }
-
-    public static CommandPlan rollback(Rollback node) {
-        Identifier savepoint = node.savepoint();
-        return Command.of(
-                savepoint == null ? SessionControl::rollback : session -> session.rollbackTo(savepoint.text()));
-    }
-
-    public static CommandPlan setTransaction(SetTransaction node) {
-        return Command.of(session -> {
-            if (node.session()) {
-                session.setSessionModes(node.modes());
-            } else {
-                session.setNextModes(node.modes());
-            }
-        });
-    }
 
     /**
      * Verifies the latest confirmed version of a table. Returns one row for the table data and one for each index, foreign
@@ -119,28 +91,21 @@ public final class CommandPlanner {
                 ? List.of(ListRows.text("name"), ListRows.text("value"))
                 : List.of(ResultColumn.of(name, SqlType.TEXT));
         return Command.reading(columns, session -> {
+            SessionServices settings = session.context().session().services();
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (node.isAll()) {
-                for (String variable : session.variables()) {
-                    rows.add(new @Nullable Object[] {variable, session.variable(variable)});
+                for (String variable : settings.settingNames()) {
+                    rows.add(new @Nullable Object[] {variable, settings.setting(variable)});
                 }
                 return new ListRows(columns, rows);
             }
-            String value = session.variable(name);
+            String value = settings.setting(name);
             if (value == null) {
                 throw errorAt(node, ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
-                        .withHint(Suggestions.didYouMean(name, session.variables()));
+                        .withHint(Suggestions.didYouMean(name, settings.settingNames()));
             }
             rows.add(new @Nullable Object[] {value});
             return new ListRows(columns, rows);
-        });
-    }
-
-    public static CommandPlan setVariable(SetVariable node) {
-        return Command.of(session -> {
-            String name = node.name().toString().toLowerCase(Locale.ROOT);
-            session.setVariable(
-                    name, node.values().isEmpty() ? null : SettingValues.ofList(name, node.values()), node.local());
         });
     }
 

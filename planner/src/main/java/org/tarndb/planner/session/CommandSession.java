@@ -1,12 +1,8 @@
 package org.tarndb.planner.session;
 
-import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
-import org.tarndb.parser.ast.statement.TransactionModes;
-import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
 import org.tarndb.planner.api.IndexBuildProgress;
 import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.SessionControl;
@@ -18,11 +14,9 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.indexbuild.BuildStatus;
-import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
@@ -39,6 +33,11 @@ final class CommandSession implements SessionControl {
         this.prepared = prepared;
         this.parsed = prepared.parsed();
         this.context = context;
+    }
+
+    /** Returns the session in which a shared plan is running. */
+    static DefaultSession sessionOf(SessionControl control) {
+        return ((CommandSession) control).session;
     }
 
     @Override
@@ -155,14 +154,6 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
-    public void begin(TransactionModes modes) {
-        session.executor().requireNotNested();
-        session.requireAccessMode(modes.readOnly());
-        session.transaction().begin(isolation(modes), modes.readOnly());
-        setNextDurability(modes);
-    }
-
-    @Override
     public void lock(long tableId, LockMode mode, boolean nowait) {
         session.transaction().lockTable(tableId, mode, nowait, cancellation());
     }
@@ -170,76 +161,6 @@ final class CommandSession implements SessionControl {
     @Override
     public StatementPlan lockedPlan(StatementScope scope) {
         return session.executor().lockedPlan(prepared, scope, context);
-    }
-
-    @Override
-    public void commit() {
-        session.commit();
-    }
-
-    @Override
-    public void rollback() {
-        session.rollback();
-    }
-
-    @Override
-    public void setSavepoint(String name) {
-        session.setSavepoint(name);
-    }
-
-    @Override
-    public void rollbackTo(String savepoint) {
-        session.executor().requireNotNested();
-        session.rollbackTo(session.transaction().savepoint(savepoint));
-    }
-
-    @Override
-    public void release(String savepoint) {
-        session.executor().requireNotNested();
-        session.release(session.transaction().savepoint(savepoint));
-    }
-
-    @Override
-    public void setNextModes(TransactionModes modes) {
-        session.setTransactionModes(isolation(modes), modes.readOnly());
-        setNextDurability(modes);
-    }
-
-    private void setNextDurability(TransactionModes modes) {
-        TransactionDurability requested = modes.durability();
-        if (requested != null) {
-            session.transaction().setNextDurability(Durability.valueOf(requested.name()));
-        }
-    }
-
-    @Override
-    public void setSessionModes(TransactionModes modes) {
-        IsolationLevel isolation = isolation(modes);
-        if (isolation != null) {
-            setVariable("default_transaction_isolation", isolation.name(), false);
-        }
-        Boolean readOnly = modes.readOnly();
-        if (readOnly != null) {
-            setVariable("default_transaction_read_only", readOnly.toString(), false);
-        }
-
-        TransactionDurability durability = modes.durability();
-        if (durability != null) {
-            session.transaction().setSessionDurability(Durability.valueOf(durability.name()));
-        }
-    }
-
-    /** Returns the weakest supported level that satisfies the requested one, or null if none was requested. */
-    private static @Nullable IsolationLevel isolation(TransactionModes modes) {
-        TransactionModes.IsolationLevel requested = modes.isolation();
-        if (requested == null) {
-            return null;
-        }
-        return switch (requested) {
-            case READ_UNCOMMITTED, READ_COMMITTED -> IsolationLevel.READ_COMMITTED;
-            case REPEATABLE_READ -> IsolationLevel.REPEATABLE_READ;
-            case SERIALIZABLE -> IsolationLevel.SERIALIZABLE;
-        };
     }
 
     @Override
@@ -255,26 +176,5 @@ final class CommandSession implements SessionControl {
     @Override
     public void setOnCommit(long tableId, OnCommit action) {
         session.transaction().setOnCommit(tableId, action);
-    }
-
-    @Override
-    public List<String> variables() {
-        return session.settings().names();
-    }
-
-    @Override
-    public @Nullable String variable(String name) {
-        return session.setting(name);
-    }
-
-    @Override
-    public void setVariable(String name, @Nullable String value, boolean local) {
-        session.settings().setInTransaction(name, value, local);
-    }
-
-    @Override
-    public void shutdown() {
-        requireWritable("SHUTDOWN");
-        session.engine().shutdown();
     }
 }

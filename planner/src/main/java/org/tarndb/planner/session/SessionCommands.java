@@ -2,23 +2,38 @@ package org.tarndb.planner.session;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.ReleaseSavepoint;
+import org.tarndb.parser.ast.statement.Rollback;
+import org.tarndb.parser.ast.statement.Savepoint;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.SessionStatement.Discard;
+import org.tarndb.parser.ast.statement.SetSchema;
+import org.tarndb.parser.ast.statement.SetTransaction;
+import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.Shutdown;
+import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
@@ -28,21 +43,24 @@ import org.tarndb.planner.session.DefaultPortal.Lifetime;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.isolation.IsolationLevel;
 
-/** Planner for {@link SessionStatement}. Its plans belong to one session and are never cached. */
+/**
+ * The statements that control a session's transaction, settings, prepared statements and cursors. The plans of a {@link
+ * SessionStatement} belong to one session and are never cached.
+ */
 final class SessionCommands {
     private final DefaultSession session;
     private final SessionObjects objects;
-    private final List<@Nullable SqlType> parameterTypes;
-    private final Cancellation planning;
+    private final SessionControl control;
 
-    SessionCommands(DefaultSession session, List<@Nullable SqlType> parameterTypes, Cancellation planning) {
-        this.session = session;
+    SessionCommands(SessionControl control) {
+        this.session = CommandSession.sessionOf(control);
         this.objects = session.objects();
-        this.parameterTypes = parameterTypes;
-        this.planning = planning;
+        this.control = control;
     }
 
     /**
@@ -51,11 +69,14 @@ final class SessionCommands {
      * @param tag the other statement's command tag, if it replaces the command's own
      */
     record Delegation(
-            @Nullable String tag, List<ResultColumn> columns, boolean hasEffects, Function<Cancellation, Result> body)
+            @Nullable String tag,
+            List<ResultColumn> columns,
+            boolean hasEffects,
+            Function<SessionCommands, Result> body)
             implements CommandPlan {
         @Override
         public Result execute(SessionControl control) {
-            return body.apply(control.cancellation());
+            return body.apply(new SessionCommands(control));
         }
 
         @Override
@@ -64,50 +85,134 @@ final class SessionCommands {
         }
     }
 
-    CommandPlan prepare(SessionStatement.Prepare node) {
-        return Command.of(control -> prepare(node, control.cancellation()));
+    void begin(StartTransaction node) {
+        session.executor().requireNotNested();
+        session.requireAccessMode(node.modes().readOnly());
+        session.transaction().begin(isolation(node.modes()), node.modes().readOnly());
+        setDurability(node.modes(), session.transaction()::setNextDurability);
     }
 
-    CommandPlan execute(SessionStatement.Execute node) {
-        DefaultNamedStatement statement = objects.statement(node.name().text());
+    void setTransaction(SetTransaction node) {
+        IsolationLevel isolation = isolation(node.modes());
+        Boolean readOnly = node.modes().readOnly();
+        if (!node.session()) {
+            session.setTransactionModes(isolation, readOnly);
+            setDurability(node.modes(), session.transaction()::setNextDurability);
+            return;
+        }
+        if (isolation != null) {
+            session.settings().setInTransaction("default_transaction_isolation", isolation.name(), false);
+        }
+        if (readOnly != null) {
+            session.settings().setInTransaction("default_transaction_read_only", readOnly.toString(), false);
+        }
+        setDurability(node.modes(), session.transaction()::setSessionDurability);
+    }
+
+    private static void setDurability(TransactionModes modes, Consumer<Durability> setter) {
+        if (modes.durability() != null) {
+            setter.accept(Durability.valueOf(modes.durability().name()));
+        }
+    }
+
+    /** Returns the weakest supported level that satisfies the requested one, or null if none was requested. */
+    private static @Nullable IsolationLevel isolation(TransactionModes modes) {
+        TransactionModes.IsolationLevel requested = modes.isolation();
+        if (requested == null) {
+            return null;
+        }
+        return switch (requested) {
+            case READ_UNCOMMITTED, READ_COMMITTED -> IsolationLevel.READ_COMMITTED;
+            case REPEATABLE_READ -> IsolationLevel.REPEATABLE_READ;
+            case SERIALIZABLE -> IsolationLevel.SERIALIZABLE;
+        };
+    }
+
+    void commit(Commit node) {
+        session.commit();
+    }
+
+    void rollback(Rollback node) {
+        if (node.savepoint() == null) {
+            session.rollback();
+        } else {
+            session.rollbackTo(savepoint(node.savepoint()));
+        }
+    }
+
+    void setSavepoint(Savepoint node) {
+        session.setSavepoint(node.name().text());
+    }
+
+    void release(ReleaseSavepoint node) {
+        session.release(savepoint(node.name()));
+    }
+
+    private SessionSavepoint savepoint(Identifier name) {
+        session.executor().requireNotNested();
+        return session.transaction().savepoint(name.text());
+    }
+
+    void set(SetVariable node) {
+        String name = node.name().toString().toLowerCase(Locale.ROOT);
+        String value = node.values().isEmpty() ? null : SettingValues.ofList(name, node.values());
+        session.settings().setInTransaction(name, value, node.local());
+    }
+
+    void setSchema(SetSchema node) {
+        String path = Identifiers.quote(node.name().text());
+        session.settings().setInTransaction("search_path", path, false);
+    }
+
+    void shutdown(Shutdown node) {
+        control.requireWritable("SHUTDOWN");
+        session.engine().shutdown();
+    }
+
+    static CommandPlan planExecute(StatementPlanner planner, SessionStatement.Execute node) {
+        DefaultNamedStatement statement =
+                planner.session().objects().statement(node.name().text());
         DefaultPreparedSql prepared = statement.prepared();
         return new Delegation(
                 statement.command(),
                 statement.columns(),
                 prepared != null && prepared.hasEffects(),
-                running -> execute(statement, node, running));
+                commands -> commands.execute(statement, node));
     }
 
-    CommandPlan declare(SessionStatement.Declare node) {
-        DefaultNamedStatement query = prepare(node.query(), parameterTypes, planning);
-        return Command.of(query.parameterTypes(), control -> declare(node, query, control));
+    static CommandPlan planDeclare(StatementPlanner planner, SessionStatement.Declare node) {
+        Cancellation cancellation = planner.context().cancellation();
+        DefaultNamedStatement query =
+                prepare(planner.session(), node.query(), planner.parsed().parameterTypes(), cancellation);
+        return Command.of(query.parameterTypes(), control -> new SessionCommands(control).declare(node, query));
     }
 
-    CommandPlan fetch(SessionStatement.Fetch node) {
-        DefaultPortal cursor = objects.portal(node.name().text());
+    static CommandPlan planFetch(StatementPlanner planner, SessionStatement.Fetch node) {
+        DefaultPortal cursor = planner.session().objects().portal(node.name().text());
         return new Delegation(
                 null,
                 node.move() ? List.of() : cursor.statement().columns(),
                 node.move(),
-                running -> fetch(cursor, node, running));
+                commands -> commands.fetch(cursor, node));
     }
 
-    private void prepare(SessionStatement.Prepare node, Cancellation cancellation) {
+    void prepare(SessionStatement.Prepare node) {
         NameResolver names = new NameResolver(session.catalog(), session.searchPath());
         List<@Nullable SqlType> types = new ArrayList<>();
         node.types().forEach(type -> types.add(TypeNames.toSqlType(type, names).unconstrained()));
-        objects.add(node.name().text(), prepare(node.statement(), types, cancellation));
+        objects.add(node.name().text(), prepare(session, node.statement(), types, control.cancellation()));
     }
 
-    private DefaultNamedStatement prepare(
-            Statement statement, List<@Nullable SqlType> types, Cancellation cancellation) {
+    private static DefaultNamedStatement prepare(
+            DefaultSession session, Statement statement, List<@Nullable SqlType> types, Cancellation cancellation) {
         ParsedStatement parsed =
                 session.engine().parse(SqlPrinter.print(statement), session.searchPath(), cancellation);
         return new DefaultNamedStatement(
                 DefaultPreparedSql.withFixedTypes(session, parsed, types, cancellation), types, new int[0]);
     }
 
-    private Result execute(DefaultNamedStatement statement, SessionStatement.Execute node, Cancellation cancellation) {
+    private Result execute(DefaultNamedStatement statement, SessionStatement.Execute node) {
+        Cancellation cancellation = control.cancellation();
         requireNotNested(statement);
         List<SqlType> types = statement.parameterTypes();
         if (!types.isEmpty() && node.arguments().size() != types.size()) {
@@ -121,7 +226,10 @@ final class SessionCommands {
         Parameters values = new Parameters(types.size());
         if (!types.isEmpty()) {
             DefaultNamedStatement arguments = prepare(
-                    Select.of(node.arguments(), List.of(), null, node.name().position()), List.of(), cancellation);
+                    session,
+                    Select.of(node.arguments(), List.of(), null, node.name().position()),
+                    List.of(),
+                    cancellation);
             try (Rows row = Objects.requireNonNull(
                     arguments.execute(new Parameters(0), cancellation, false).rows())) {
                 boolean found = row.next();
@@ -144,17 +252,16 @@ final class SessionCommands {
         }
     }
 
-    CommandPlan deallocate(@Nullable Identifier name) {
-        if (name == null) {
-            return Command.of(control -> objects.closeNamedStatements());
+    void deallocate(SessionStatement.Deallocate node) {
+        if (node.name() == null) {
+            objects.closeNamedStatements();
+        } else {
+            objects.statement(node.name().text());
+            objects.closeStatement(node.name().text());
         }
-        return Command.of(control -> {
-            objects.statement(name.text());
-            objects.closeStatement(name.text());
-        });
     }
 
-    private void declare(SessionStatement.Declare node, DefaultNamedStatement query, SessionControl control) {
+    private void declare(SessionStatement.Declare node, DefaultNamedStatement query) {
         boolean autoCommits = session.transaction().commitsEachStatement();
         if (autoCommits && !node.hold()) {
             throw new TarnException(
@@ -180,12 +287,12 @@ final class SessionCommands {
         }
     }
 
-    private Result fetch(DefaultPortal cursor, SessionStatement.Fetch node, Cancellation cancellation) {
+    private Result fetch(DefaultPortal cursor, SessionStatement.Fetch node) {
         requireNotNested(cursor.statement());
         if (node.count() == 0) {
             throw StatementErrors.unsupported("fetching the current row again", node.name());
         }
-        try (Cancellation.Registration link = cursor.cancellation().follow(cancellation)) {
+        try (Cancellation.Registration link = cursor.cancellation().follow(control.cancellation())) {
             cursor.run(true);
             if (!node.move()) {
                 return Result.ofRows(session.materialize(cursor.remainingRows(), node.count()));
@@ -198,17 +305,17 @@ final class SessionCommands {
         }
     }
 
-    CommandPlan close(@Nullable Identifier name) {
-        if (name == null) {
-            return Command.of(control -> objects.closePortals());
+    void close(SessionStatement.Close node) {
+        if (node.name() == null) {
+            objects.closePortals();
+        } else {
+            objects.portal(node.name().text());
+            objects.closePortal(node.name().text());
         }
-        return Command.of(control -> {
-            objects.portal(name.text());
-            objects.closePortal(name.text());
-        });
     }
 
-    void discard(Discard.Target target) {
+    void discard(Discard node) {
+        Discard.Target target = node.target();
         boolean all = target == Discard.Target.ALL;
         if (all || target == Discard.Target.TEMP) {
             if (session.inTransaction()) {

@@ -148,15 +148,27 @@ final class StatementExecutor {
             Cancellation cancellation,
             @Nullable StatementContext caller,
             Mode mode) {
+        Cancellation.Registration timer = null;
+        Rows rows = null;
         try {
             prepared.followSearchPath(cancellation);
             requireParameters(prepared, parameters);
-            return limitNanos == 0 || isInstant(prepared)
-                    ? executeInFrame(prepared, parameters, cancellation, caller, mode)
-                    : executeTimed(prepared, parameters, limitNanos, cancellation, caller, mode);
+            if (limitNanos == 0 || isInstant(prepared)) {
+                return executeInFrame(prepared, parameters, cancellation, caller, mode);
+            }
+            // The timer may fire late, when the caller is already reusing its cancellation for the next execution.
+            Cancellation timed = cancellation.newChild();
+            timer = engine.timer().schedule(timed, limitNanos);
+            Result result = executeInFrame(prepared, parameters, timed, caller, mode);
+            rows = result.rows();
+            return rows == null ? result : Result.ofRows(new RowsWithCleanup(rows, timer::close, false));
         } catch (TarnException e) {
             afterError(e);
             throw session.identity().redact(e, prepared);
+        } finally {
+            if (timer != null && rows == null) {
+                timer.close();
+            }
         }
     }
 
@@ -199,31 +211,6 @@ final class StatementExecutor {
                 && plan.isPointLookup()
                 && !engine.database().isReplicated()
                 && planned.isValidFor(transaction.view());
-    }
-
-    /**
-     * Executes a statement with a timeout. The timer gets a nested cancellation because it may fire late, when the
-     * caller is already reusing its own cancellation for the next execution.
-     */
-    private Result executeTimed(
-            DefaultPreparedSql prepared,
-            Parameters parameters,
-            long limitNanos,
-            Cancellation cancellation,
-            @Nullable StatementContext caller,
-            Mode mode) {
-        Cancellation timed = cancellation.newChild();
-        Cancellation.Registration timer = engine.timer().schedule(timed, limitNanos);
-        Rows rows = null;
-        try {
-            Result result = executeInFrame(prepared, parameters, timed, caller, mode);
-            rows = result.rows();
-            return rows == null ? result : Result.ofRows(new RowsWithCleanup(rows, timer::close, false));
-        } finally {
-            if (rows == null) {
-                timer.close();
-            }
-        }
     }
 
     private Result executeInFrame(
@@ -400,7 +387,7 @@ final class StatementExecutor {
         Rows rows = write(prepared.sql(), context.cancellation(), scope -> {
             StatementPlan plan = lockedPlan(prepared, scope, context);
             Rows locked = plan instanceof LockingPlan locking
-                    ? open(locking, prepared.sql(), scope, context, mode == Mode.CURSOR, limit)
+                    ? open(locking, prepared.sql(), scope, context, mode, limit)
                     : ((QueryPlan) plan).open(scope.view(), context);
             if (!transaction.commitsEachStatement()) {
                 scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes of a WITH clause.
@@ -412,12 +399,8 @@ final class StatementExecutor {
 
     /** Locks only the rows that the client reads, unless the query also writes. */
     private Rows open(
-            LockingPlan plan,
-            String sql,
-            StatementScope scope,
-            StatementContext context,
-            boolean onDemand,
-            long limit) {
+            LockingPlan plan, String sql, StatementScope scope, StatementContext context, Mode mode, long limit) {
+        boolean onDemand = mode == Mode.CURSOR;
         if ((!onDemand && limit == 0) || plan.writes()) {
             return plan.open(scope, context);
         }

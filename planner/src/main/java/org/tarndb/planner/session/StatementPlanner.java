@@ -3,16 +3,22 @@ package org.tarndb.planner.session;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.SessionStatement;
+import org.tarndb.parser.ast.statement.ShowCatalog;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.analyzer.simple.PointQuery;
 import org.tarndb.planner.command.ExplainPlan;
+import org.tarndb.planner.command.copy.CopyPlanner;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
+import org.tarndb.planner.command.show.ShowCatalogPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -24,7 +30,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * The inputs for planning one statement, and the planners of statements that contain another statement. Plans are
+ * The inputs for planning one statement, and the planners of the statements that need them. Plans are
  * shared between sessions, so they must not retain this object.
  */
 record StatementPlanner(
@@ -37,7 +43,7 @@ record StatementPlanner(
         return StatementTable.plan(statement, this);
     }
 
-    QueryPlanner queries() {
+    private QueryPlanner queries() {
         return session.engine().planners().create(parsed.path(), view, parsed.parameterTypes(), context, privileges);
     }
 
@@ -48,8 +54,20 @@ record StatementPlanner(
         return (current, running) -> planners.create(path, current, List.of(), running, new PrivilegeCollector());
     }
 
-    SessionCommands sessionCommands() {
-        return new SessionCommands(session, parsed.parameterTypes(), context.cancellation());
+    StatementPlan query(Query node) {
+        return QueryPlanners.planQuery(node, queries());
+    }
+
+    StatementPlan dml(Statement node) {
+        return DmlPlanner.plan(node, queries());
+    }
+
+    StatementPlan copy(Copy node) {
+        return CopyPlanner.plan(node, queries().context(), this::plan);
+    }
+
+    StatementPlan show(ShowCatalog node) {
+        return new ShowCatalogPlan(node, parsed.path(), session.engine().database());
     }
 
     StatementPlan explain(Explain node) {

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
@@ -56,7 +55,6 @@ import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
-import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.SessionStatement.Close;
 import org.tarndb.parser.ast.statement.SessionStatement.Deallocate;
 import org.tarndb.parser.ast.statement.SessionStatement.Declare;
@@ -79,11 +77,9 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.parser.ast.statement.WithStatement;
-import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.command.CommandPlanner;
 import org.tarndb.planner.command.DoBlockCompiler;
 import org.tarndb.planner.command.LockTablesPlan;
-import org.tarndb.planner.command.copy.CopyPlanner;
 import org.tarndb.planner.command.ddl.CreateIndexPlan;
 import org.tarndb.planner.command.ddl.CreateViewPlan;
 import org.tarndb.planner.command.ddl.DdlContext;
@@ -96,15 +92,11 @@ import org.tarndb.planner.command.ddl.ReindexPlan;
 import org.tarndb.planner.command.ddl.SequenceCommands;
 import org.tarndb.planner.command.ddl.TableCommands;
 import org.tarndb.planner.command.ddl.UserCommands;
-import org.tarndb.planner.command.show.ShowCatalogPlan;
 import org.tarndb.planner.command.snapshot.AlterPublicationPlan;
 import org.tarndb.planner.command.snapshot.BackupPlanner;
 import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
 import org.tarndb.planner.exec.statement.Command;
-import org.tarndb.planner.exec.statement.CommandPlan;
-import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementPlan;
-import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.security.StatementRules;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
@@ -161,56 +153,27 @@ final class StatementTable {
     private StatementTable() {}
 
     private static void queries() {
-        define(
-                Query.class,
-                "SELECT",
-                CHECKED_BY_PLAN,
-                (planner, node) -> QueryPlanners.planQuery(node, planner.queries()));
-        define(Insert.class, "INSERT 0", CHECKED_BY_PLAN, dml());
-        define(Update.class, "UPDATE", CHECKED_BY_PLAN, dml());
-        define(Delete.class, "DELETE", CHECKED_BY_PLAN, dml());
-        define(Merge.class, "MERGE", CHECKED_BY_PLAN, dml());
-        define(WithStatement.class, node -> tag(node.body()), CHECKED_BY_PLAN, dml());
-        define(
-                Copy.class,
-                "COPY",
-                StatementRules::copy,
-                (planner, node) -> CopyPlanner.plan(node, planner.queries().context(), planner::plan));
-        define(
-                Explain.class,
-                "EXPLAIN",
-                (rules, node) -> authorize(node.statement(), rules),
-                StatementPlanner::explain);
-        define(
-                ShowCatalog.class,
-                "SELECT",
-                StatementRules::show,
-                (planner, node) -> new ShowCatalogPlan(
-                        node,
-                        planner.parsed().path(),
-                        planner.session().engine().database()));
+        define(Query.class, "SELECT", CHECKED_BY_PLAN, StatementPlanner::query);
+        define(Insert.class, "INSERT 0", CHECKED_BY_PLAN, StatementPlanner::dml);
+        define(Update.class, "UPDATE", CHECKED_BY_PLAN, StatementPlanner::dml);
+        define(Delete.class, "DELETE", CHECKED_BY_PLAN, StatementPlanner::dml);
+        define(Merge.class, "MERGE", CHECKED_BY_PLAN, StatementPlanner::dml);
+        define(WithStatement.class, node -> tag(node.body()), CHECKED_BY_PLAN, StatementPlanner::dml);
+        define(Copy.class, "COPY", StatementRules::copy, StatementPlanner::copy);
+        Rule<Explain> explained = (rules, node) -> authorize(node.statement(), rules);
+        define(Explain.class, "EXPLAIN", explained, StatementPlanner::explain);
+        define(ShowCatalog.class, "SELECT", StatementRules::show, StatementPlanner::show);
         define(DoBlock.class, "DO", CHECKED_WHEN_RUN, plan(DoBlockCompiler::compile));
     }
 
     private static void transactions() {
-        define(
-                StartTransaction.class,
-                node -> node.begin() ? "BEGIN" : "START TRANSACTION",
-                ANY_USER,
-                run((session, node) -> session.begin(node.modes())));
-        define(Commit.class, "COMMIT", ANY_USER, run((session, node) -> session.commit()));
-        define(Rollback.class, "ROLLBACK", ANY_USER, plan(CommandPlanner::rollback));
-        define(
-                Savepoint.class,
-                "SAVEPOINT",
-                ANY_USER,
-                run((session, node) -> session.setSavepoint(node.name().text())));
-        define(
-                ReleaseSavepoint.class,
-                "RELEASE",
-                ANY_USER,
-                run((session, node) -> session.release(node.name().text())));
-        define(SetTransaction.class, "SET", ANY_USER, plan(CommandPlanner::setTransaction));
+        Function<StartTransaction, String> begin = node -> node.begin() ? "BEGIN" : "START TRANSACTION";
+        define(StartTransaction.class, begin, ANY_USER, run(SessionCommands::begin));
+        define(Commit.class, "COMMIT", ANY_USER, run(SessionCommands::commit));
+        define(Rollback.class, "ROLLBACK", ANY_USER, run(SessionCommands::rollback));
+        define(Savepoint.class, "SAVEPOINT", ANY_USER, run(SessionCommands::setSavepoint));
+        define(ReleaseSavepoint.class, "RELEASE", ANY_USER, run(SessionCommands::release));
+        define(SetTransaction.class, "SET", ANY_USER, run(SessionCommands::setTransaction));
         define(SetConstraints.class, "SET CONSTRAINTS", ANY_USER, plan(CommandPlanner::setConstraints));
         define(LockTables.class, "LOCK TABLE", CHECKED_WHEN_RUN, plan(LockTablesPlan::new));
     }
@@ -220,33 +183,19 @@ final class StatementTable {
                 SetVariable.class,
                 node -> node.values().isEmpty() ? "RESET" : "SET",
                 ANY_USER,
-                plan(CommandPlanner::setVariable));
-        define(SetSchema.class, "SET", ANY_USER, plan(CommandPlanner::setSchema));
+                run(SessionCommands::set));
+        define(SetSchema.class, "SET", ANY_USER, run(SessionCommands::setSchema));
         define(ShowVariable.class, "SHOW", ANY_USER, plan(CommandPlanner::show));
-        define(Prepare.class, "PREPARE", ANY_USER, inSession(SessionCommands::prepare));
-        define(Execute.class, "EXECUTE", CHECKED_WHEN_RUN, inSession(SessionCommands::execute));
-        define(
-                Deallocate.class,
-                node -> node.name() == null ? "DEALLOCATE ALL" : "DEALLOCATE",
-                ANY_USER,
-                inSession((commands, node) -> commands.deallocate(node.name())));
-        define(Declare.class, "DECLARE CURSOR", CHECKED_WHEN_RUN, inSession(SessionCommands::declare));
-        define(
-                Fetch.class,
-                node -> node.move() ? "MOVE" : "FETCH",
-                CHECKED_WHEN_RUN,
-                inSession(SessionCommands::fetch));
-        define(
-                Close.class,
-                node -> node.name() == null ? "CLOSE CURSOR ALL" : "CLOSE CURSOR",
-                ANY_USER,
-                inSession((commands, node) -> commands.close(node.name())));
-        define(
-                Discard.class,
-                node -> "DISCARD " + node.target(),
-                ANY_USER,
-                inSession((commands, node) -> Command.of(control -> commands.discard(node.target()))));
-        define(Unlisten.class, "UNLISTEN", ANY_USER, run((session, node) -> {}));
+        define(Prepare.class, "PREPARE", ANY_USER, run(SessionCommands::prepare));
+        define(Execute.class, "EXECUTE", CHECKED_WHEN_RUN, SessionCommands::planExecute);
+        Function<Deallocate, String> deallocate = node -> node.name() == null ? "DEALLOCATE ALL" : "DEALLOCATE";
+        define(Deallocate.class, deallocate, ANY_USER, run(SessionCommands::deallocate));
+        define(Declare.class, "DECLARE CURSOR", CHECKED_WHEN_RUN, SessionCommands::planDeclare);
+        define(Fetch.class, node -> node.move() ? "MOVE" : "FETCH", CHECKED_WHEN_RUN, SessionCommands::planFetch);
+        Function<Close, String> close = node -> node.name() == null ? "CLOSE CURSOR ALL" : "CLOSE CURSOR";
+        define(Close.class, close, ANY_USER, run(SessionCommands::close));
+        define(Discard.class, node -> "DISCARD " + node.target(), ANY_USER, run(SessionCommands::discard));
+        define(Unlisten.class, "UNLISTEN", ANY_USER, run((commands, node) -> {}));
     }
 
     private static void schemaObjects() {
@@ -336,9 +285,9 @@ final class StatementTable {
                 Checkpoint.class,
                 "CHECKPOINT",
                 administer,
-                run((session, node) -> session.database().checkpoint()));
+                plan(node -> Command.of(session -> session.database().checkpoint())));
         define(Backup.class, node -> node.kind().command(), administer, plan(BackupPlanner::plan));
-        define(Shutdown.class, "SHUTDOWN", administer, run((session, node) -> session.shutdown()));
+        define(Shutdown.class, "SHUTDOWN", administer, run(SessionCommands::shutdown));
         define(Analyze.class, node -> node.vacuum() ? "VACUUM" : "ANALYZE", ANY_USER, plan(DdlPlanner::analyze));
         define(
                 CheckTable.class,
@@ -381,22 +330,14 @@ final class StatementTable {
         return (planner, node) -> plan.apply(node);
     }
 
-    /** Plans a statement that only calls its session. */
-    private static <T> Planner<T> run(BiConsumer<SessionControl, T> action) {
-        return plan(node -> Command.of(session -> action.accept(session, node)));
+    /** Plans a statement that only acts on its session. */
+    private static <T> Planner<T> run(BiConsumer<SessionCommands, T> action) {
+        return plan(node -> Command.of(control -> action.accept(new SessionCommands(control), node)));
     }
 
     /** Plans a statement that changes the catalog in the session's transaction. */
     private static <T> Planner<T> ddl(BiConsumer<DdlContext, T> executor) {
         return plan(node -> DdlPlanner.command(ddl -> executor.accept(ddl, node)));
-    }
-
-    private static <T extends Statement> Planner<T> dml() {
-        return (planner, node) -> DmlPlanner.plan(node, planner.queries());
-    }
-
-    private static <T extends SessionStatement> Planner<T> inSession(BiFunction<SessionCommands, T, CommandPlan> plan) {
-        return (planner, node) -> plan.apply(planner.sessionCommands(), node);
     }
 
     @SuppressWarnings("unchecked") // An entry accepts the instances of the class under which it is stored.

@@ -1,10 +1,7 @@
 package org.tarndb.planner.exec.statement;
 
-import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
-import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
@@ -60,9 +57,6 @@ public interface SessionControl {
     /** Returns whether the open transaction has uncommitted changes. */
     boolean hasChanges();
 
-    /** Starts an explicit transaction. Throws ACTIVE_TRANSACTION if one is already open. */
-    void begin(TransactionModes modes);
-
     /**
      * Acquires all or none of the locks, in order, until the transaction ends. Later statements see the changes of all earlier
      * holders. Throws NO_ACTIVE_TRANSACTION in auto-commit mode.
@@ -71,28 +65,6 @@ public interface SessionControl {
 
     /** Returns the statement's plan for the version that a scope reads, after locking the plan's target tables. */
     StatementPlan lockedPlan(StatementScope scope);
-
-    void commit();
-
-    void rollback();
-
-    /** Sets a savepoint, which hides any older one with the same name. */
-    void setSavepoint(String name);
-
-    /** Rolls back to a savepoint. Throws INVALID_SAVEPOINT if it does not exist. */
-    void rollbackTo(String savepoint);
-
-    /** Releases a savepoint. Throws INVALID_SAVEPOINT if it does not exist. */
-    void release(String savepoint);
-
-    /**
-     * Sets the modes of the next transaction only. Throws ACTIVE_TRANSACTION if the current transaction has already run
-     * a statement.
-     */
-    void setNextModes(TransactionModes modes);
-
-    /** Sets the default modes for subsequent transactions. */
-    void setSessionModes(TransactionModes modes);
 
     SearchPath searchPath();
 
@@ -106,23 +78,4 @@ public interface SessionControl {
 
     /** Registers the action that each commit performs on a temporary table. */
     void setOnCommit(long tableId, OnCommit action);
-
-    /** Returns the value of a session variable, or null if the variable does not exist. */
-    @Nullable
-    String variable(String name);
-
-    /** Returns the names of all session variables in alphabetical order. */
-    List<String> variables();
-
-    /**
-     * Sets a session variable.
-     *
-     * @param value the new value, or null to restore the default
-     * @param local whether the change lasts only until the transaction ends
-     * @throws TarnException UNDEFINED_OBJECT for an unknown variable; INVALID_PARAMETER_VALUE for an invalid value
-     */
-    void setVariable(String name, @Nullable String value, boolean local);
-
-    /** Closes the database for all sessions. */
-    void shutdown();
 }
