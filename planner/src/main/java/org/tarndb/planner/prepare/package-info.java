@@ -1,4 +1,4 @@
-/** The preparation of statements, independent of any session: choosing a planner, typing parameters and caching plans. */
+/** The preparation of statements, independent of any session: query planners, parameter types and cached plans. */
 @NullMarked
 package org.tarndb.planner.prepare;
 

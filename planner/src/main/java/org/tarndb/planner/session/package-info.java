@@ -3,7 +3,8 @@
  *
  * <p>{@link org.tarndb.planner.session.DatabaseRegistry} opens and shares databases. Each open database has one
  * {@link org.tarndb.planner.session.SqlEngine}, which owns the plan cache, and one
- * {@link org.tarndb.planner.session.DefaultSession} per client, which runs plans in transactions.
+ * {@link org.tarndb.planner.session.DefaultSession} per client. The session's {@code StatementPreparer} plans
+ * statements through {@code StatementTable}, and its {@code StatementExecutor} runs the plans in transactions.
  */
 @NullMarked
 package org.tarndb.planner.session;
