@@ -5,7 +5,6 @@ import java.io.Writer;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Backup;
@@ -67,8 +66,7 @@ final class StatementExecutor {
     private final StatementPreparer preparer;
     private final ExternalAccess access;
     private final ExternalAccess readOnlyAccess;
-    private final Consumer<String> warnings;
-    private final Function<StatementContext, NestedStatements> nesting = Nested::new;
+    private final StatementContext.Host host;
 
     // The client's options for its next statements.
     long maxRows;
@@ -101,7 +99,7 @@ final class StatementExecutor {
         this.preparer = session.preparer();
         this.access = access;
         this.readOnlyAccess = access.asReadOnly();
-        this.warnings = session::warn;
+        this.host = new StatementContext.Host(engine.database(), session.memory(), session::warn, Nested::new);
     }
 
     Result execute(PreparedScript script, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
@@ -222,7 +220,7 @@ final class StatementExecutor {
         DefaultPreparedSql prepared =
                 statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
         StatementContext context = newContext(prepared.planArguments(parameters), cancellation);
-        context.enter(caller, mode == Mode.READ_ONLY, nesting);
+        context.enter(caller, mode == Mode.READ_ONLY);
         if (caller == null) {
             context.setCopyStreams(copyInput, copyOutput, binaryCopy);
         }
@@ -515,14 +513,7 @@ final class StatementExecutor {
     }
 
     StatementContext newContext(Parameters parameters, Cancellation cancellation) {
-        return new StatementContext(
-                engine.database(),
-                session.memory(),
-                settings.info(),
-                parameters,
-                cancellation,
-                warnings,
-                externalAccess());
+        return new StatementContext(host, settings.info(), parameters, cancellation, externalAccess());
     }
 
     private ExternalAccess externalAccess() {

@@ -46,13 +46,17 @@ import org.tarndb.txn.view.VersionReadView;
  * The state of one execution of a plan. It is reused if the statement is restarted. Confined to the executing thread.
  */
 public final class StatementContext implements PooledContext, VersionResolver {
-    private final Env env;
-    private final SessionMemory sessionMemory;
+    /** The services that all statements of a session share. */
+    public record Host(
+            Database database,
+            SessionMemory memory,
+            Consumer<String> warnings,
+            Function<StatementContext, NestedStatements> nesting) {}
+
+    private final Host host;
     private final SessionInfo session;
     private final Parameters parameters;
     private final Cancellation cancellation;
-    private final VersionHistory history;
-    private final Consumer<String> warnings;
     private final ExternalAccess externalAccess;
     private @Nullable Instant statementTime;
     private @Nullable Profile profile;
@@ -65,32 +69,25 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private @Nullable Writer copyOutput;
     private @Nullable BinaryCopyStream binaryCopy;
     private boolean copyInputTaken;
-    private @Nullable Function<StatementContext, NestedStatements> nesting;
     private int depth;
     private boolean inReadOnlyCall;
     private @Nullable ReadView view;
 
-    /**
-     * Creates the context of one execution.
-     *
-     * @param warnings receives the statement's warning messages
-     */
     public StatementContext(
-            Database database,
-            SessionMemory sessionMemory,
+            Host host,
             SessionInfo session,
             Parameters parameters,
             Cancellation cancellation,
-            Consumer<String> warnings,
             ExternalAccess externalAccess) {
-        this.env = database.env();
-        this.history = database.history();
-        this.sessionMemory = sessionMemory;
+        this.host = host;
         this.session = session;
         this.parameters = parameters;
         this.cancellation = cancellation;
-        this.warnings = warnings;
         this.externalAccess = externalAccess;
+    }
+
+    private Env env() {
+        return host.database.env();
     }
 
     /** Returns the session's policy for files and stores outside the database. */
@@ -118,7 +115,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     public Instant statementTime() {
         Instant time = statementTime;
         if (time == null) {
-            time = env.clock().now();
+            time = env().clock().now();
             statementTime = time;
         }
         return time;
@@ -126,7 +123,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     @Override
     public Entropy entropy() {
-        return env.entropy();
+        return env().entropy();
     }
 
     /** Always fails, because correlation variables exist only inside an operator tree. */
@@ -136,11 +133,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     }
 
     /** Places this execution on the session's stack, above its caller if it has one. Throws STATEMENT_TOO_COMPLEX. */
-    public void enter(
-            @Nullable StatementContext caller,
-            boolean readOnly,
-            Function<StatementContext, NestedStatements> statements) {
-        nesting = statements;
+    public void enter(@Nullable StatementContext caller, boolean readOnly) {
         if (caller != null) {
             depth = caller.depth + 1;
             statementTime = caller.statementTime();
@@ -157,7 +150,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     @Override
     public NestedStatements statements() {
-        return nesting == null ? PooledContext.super.statements() : nesting.apply(this);
+        return host.nesting.apply(this);
     }
 
     /** Returns the data that the statement reads, which its read-only nested statements share, or null if it reads none. */
@@ -172,7 +165,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     /** Creates an operator context. */
     public ExecutionContext execution(ReadView view) {
         ExecutionContext execution = new ExecutionContext(
-                view, parameters, cancellation, statementTime(), memory(), session, env.entropy(), this);
+                view, parameters, cancellation, statementTime(), memory(), session, env().entropy(), this);
         execution.setProfile(profile);
         return execution;
     }
@@ -186,7 +179,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     /** Starts measuring the operators that this execution opens. */
     public Profile startProfile() {
-        profile = new Profile(env.clock()::nanoTime);
+        profile = new Profile(env().clock()::nanoTime);
         return profile;
     }
 
@@ -204,6 +197,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
         ReadView view = resolved.get(point);
         if (view == null) {
             long value = point.evaluate(execution(current));
+            VersionHistory history = host.database.history();
             view = VersionReadView.of(
                     point.kind() == PointInTime.Kind.CSN ? history.atCsn(value) : history.atTime(value));
             resolved.put(point, view);
@@ -220,12 +214,12 @@ public final class StatementContext implements PooledContext, VersionResolver {
     }
 
     public FileSystem files() {
-        return env.files();
+        return env().files();
     }
 
     /** Reports a warning to the client. */
     public void warn(String message) {
-        warnings.accept(message);
+        host.warnings.accept(message);
     }
 
     /** Sets the streams that COPY uses as STDIN and STDOUT. */
@@ -273,7 +267,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     /** Creates the context for a call to the snapshot provider. */
     public SnapshotCall snapshotCall() {
-        return new SnapshotCall(env, externalAccess, warnings, cancellation);
+        return new SnapshotCall(env(), externalAccess, host.warnings, cancellation);
     }
 
     @Override
@@ -303,7 +297,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     @Override
     public QueryMemory memory() {
         if (memory == null) {
-            memory = sessionMemory.newQuery();
+            memory = host.memory.newQuery();
         }
         return memory;
     }
