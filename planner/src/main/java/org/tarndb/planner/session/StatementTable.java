@@ -325,7 +325,7 @@ final class StatementTable {
         return (rules, node) -> rules.requireOwner(type, name.apply(node));
     }
 
-    /** Plans a statement from its syntax tree alone. */
+    /** Plans a statement that needs only its syntax tree. */
     private static <T> Planner<T> plan(Function<T, StatementPlan> plan) {
         return (planner, node) -> plan.apply(node);
     }

@@ -309,11 +309,8 @@ public final class RunningStatement {
      * It then releases its locks for the rest of the wait and restarts, so that it does not stall those writers (S2).
      */
     private boolean excludeWriters(LockKey key, LockMode mode, LockWait wait) {
-        StatementFrame frame = transaction.frame();
-        if (mode == LockMode.ACCESS_EXCLUSIVE && frame != null && frame.isUsedByOuter(key.objectId())) {
-            throw new TarnException(
-                    ErrorCode.OBJECT_IN_USE,
-                    "cannot alter a table that is being used by active queries in this session");
+        if (mode == LockMode.ACCESS_EXCLUSIVE) {
+            requireUnusedByOuter(key.objectId());
         }
         if (transaction.context().locks.holds(transaction.owner(), key, mode)) {
             return true;
@@ -338,6 +335,16 @@ public final class RunningStatement {
         }
         transaction.addExclusiveTable(key.objectId());
         return true;
+    }
+
+    /** Throws OBJECT_IN_USE if an enclosing statement is changing a table or has checks pending for it (rule N6). */
+    public void requireUnusedByOuter(long tableId) {
+        StatementFrame frame = transaction.frame();
+        if (frame != null && frame.isUsedByOuter(tableId)) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_IN_USE,
+                    "cannot alter a table that is being used by active queries in this session");
+        }
     }
 
     private boolean await(LockKey key, LockMode mode, LockWait wait, Cancellation stop) {
