@@ -244,7 +244,7 @@ a: DELETE FROM t RETURNING run($$SELECT run('DROP TABLE t')$$)
 --> a: error 55006
 a: UPDATE t SET n = run('CREATE UNIQUE INDEX ON t (id, n)')
 --> a: error 55006
-a: UPDATE t SET n = run('REINDEX TABLE t')
+a: CREATE INDEX ON t (n); UPDATE t SET n = run('REINDEX TABLE t')
 --> a: error 55006
 a: SELECT run('CREATE INDEX CONCURRENTLY ON t (n)')
 --> a: error 25001
