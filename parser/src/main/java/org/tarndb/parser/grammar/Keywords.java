@@ -1,5 +1,6 @@
 package org.tarndb.parser.grammar;
 
+import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.antlr.v4.runtime.Vocabulary;
@@ -11,12 +12,13 @@ public final class Keywords {
 
     private static final IntervalSet NON_RESERVED =
             TarnParser._ATN.nextTokens(TarnParser._ATN.ruleToStartState[TarnParser.RULE_nonReserved]);
+    private static final SortedSet<String> RESERVED = words(true);
 
     private Keywords() {}
 
     /** Returns the keywords that must be quoted to be used as identifiers, in upper case. */
     public static SortedSet<String> reserved() {
-        return words(true);
+        return RESERVED;
     }
 
     /** Returns the keywords that can be used as unquoted identifiers, in upper case. */
@@ -73,6 +75,6 @@ public final class Keywords {
                 words.add(word);
             }
         }
-        return words;
+        return Collections.unmodifiableSortedSet(words);
     }
 }

@@ -24,6 +24,7 @@ import org.tarndb.parser.ast.statement.Shutdown;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TransactionModes;
+import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
@@ -46,7 +47,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * The statements that control a session's transaction, settings, prepared statements and cursors. The plans of a {@link
@@ -88,12 +88,12 @@ final class SessionCommands {
     void begin(StartTransaction node) {
         session.executor().requireNotNested();
         session.requireAccessMode(node.modes().readOnly());
-        session.transaction().begin(isolation(node.modes()), node.modes().readOnly());
+        session.transaction().begin(node.modes().isolation(), node.modes().readOnly());
         setDurability(node.modes(), session.transaction()::setNextDurability);
     }
 
     void setTransaction(SetTransaction node) {
-        IsolationLevel isolation = isolation(node.modes());
+        IsolationLevel isolation = node.modes().isolation();
         Boolean readOnly = node.modes().readOnly();
         if (!node.session()) {
             session.setTransactionModes(isolation, readOnly);
@@ -113,19 +113,6 @@ final class SessionCommands {
         if (modes.durability() != null) {
             setter.accept(Durability.valueOf(modes.durability().name()));
         }
-    }
-
-    /** Returns the weakest supported level that satisfies the requested one, or null if none was requested. */
-    private static @Nullable IsolationLevel isolation(TransactionModes modes) {
-        TransactionModes.IsolationLevel requested = modes.isolation();
-        if (requested == null) {
-            return null;
-        }
-        return switch (requested) {
-            case READ_UNCOMMITTED, READ_COMMITTED -> IsolationLevel.READ_COMMITTED;
-            case REPEATABLE_READ -> IsolationLevel.REPEATABLE_READ;
-            case SERIALIZABLE -> IsolationLevel.SERIALIZABLE;
-        };
     }
 
     void commit(Commit node) {
