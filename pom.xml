@@ -109,8 +109,9 @@
     <xchart.version>3.8.8</xchart.version>
     <!-- Extra JVM flags for the forked test JVM of one module. -->
     <test.jvm.args/>
-    <!-- Short test runs finish sooner if a second test JVM, rather than the optimizing compiler, uses another core. -->
-    <test.forks>2</test.forks>
+    <!-- Each test JVM must warm up. Only the large modules that others wait for use two. -->
+    <test.forks>1</test.forks>
+    <!-- Short test runs finish sooner without the optimizing JIT compiler. -->
     <test.jit.level>1</test.jit.level>
     <!-- JUnit tags that the default build excludes. Each has a profile of the same name. -->
     <test.excluded.groups>nightly | interop</test.excluded.groups>
@@ -551,7 +552,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.args}</argLine>
+            <!-- Verifying the bytecode of the libraries takes a tenth of a short run. -->
+            <argLine>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excluded.groups}</excludedGroups>
@@ -567,6 +569,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
+            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <forkedProcessTimeoutInSeconds>600</forkedProcessTimeoutInSeconds>
           </configuration>
         </plugin>
@@ -628,10 +631,10 @@
                 <include>src/main/java/**/*.java</include>
                 <include>src/test/java/**/*.java</include>
               </includes>
+              <!-- This step also removes unused imports. -->
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>
               </palantirJavaFormat>
-              <removeUnusedImports/>
               <trimTrailingWhitespace/>
               <endWithNewline/>
             </java>
@@ -656,24 +659,34 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xlint:all,-processing,-serial,-try,-options,-classfile</arg>
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:DefaultLocale:ERROR -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:RedundantControlFlow:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:JavaLocalDateTimeGetNano:OFF -XepOpt:NullAway:AnnotatedPackages=org.tarndb -XepOpt:NullAway:UnannotatedSubPackages=org.tarndb.parser.grammar -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</arg>
               </compilerArgs>
-              <annotationProcessorPaths combine.children="append">
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
+            <executions>
+              <execution>
+                <!-- Each check costs build time, so Error Prone skips the tests and most of its style warnings. -->
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -XepDisableAllWarnings -Xep:DefaultCharset:WARN -Xep:DefaultLocale:ERROR -Xep:FallThrough:WARN -Xep:Finally:WARN -Xep:FutureReturnValueIgnored:WARN -Xep:InvalidLink:WARN -Xep:InvalidParam:WARN -Xep:MissingCasesInEnumSwitch:WARN -Xep:MissingOverride:WARN -Xep:StreamResourceLeak:WARN -Xep:StringCaseLocaleUsage:WARN -Xep:UnusedMethod:WARN -Xep:UnusedNestedClass:WARN -Xep:UnusedVariable:WARN -Xep:WaitNotInLoop:WARN -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.tarndb -XepOpt:NullAway:UnannotatedSubPackages=org.tarndb.parser.grammar -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths combine.children="append">
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${errorprone.version}</version>
+                    </path>
+                    <path>
+                      <groupId>com.uber.nullaway</groupId>
+                      <artifactId>nullaway</artifactId>
+                      <version>${nullaway.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>

@@ -13,6 +13,7 @@
 
   <properties>
     <module.name>org.tarndb.jdbc</module.name>
+    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency>

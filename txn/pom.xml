@@ -13,6 +13,7 @@
 
   <properties>
     <module.name>org.tarndb.txn</module.name>
+    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency>

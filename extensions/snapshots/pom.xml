@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>org.tarndb.snapshots</module.name>
+    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency>

@@ -36,6 +36,7 @@ public final class TerminalSession implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Duser.home=" + directory,
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Runs random bulk statements on a database that spills and escalates after a few dozen rows. The model is an in-memory
@@ -63,8 +65,9 @@ class BulkModelTest {
             List.of("SELECT * FROM p ORDER BY 1", "SELECT * FROM c ORDER BY 1", "SELECT * FROM d ORDER BY 1");
 
     @Test
+    @Tag("both-tiers")
     void matchesDatabaseThatDoesNotSpill(@TempDir Path directory) throws SQLException {
-        for (int seed = 0; seed < 2 * Integer.getInteger("tarn.test.budget", 1); seed++) {
+        for (int seed = 0; seed < Sweep.count(1, 2); seed++) {
             try (Connection model = DriverManager.getConnection("jdbc:tarn:mem:;default_engine=memory");
                     Connection actual = DriverManager.getConnection("jdbc:tarn:" + directory.resolve("db" + seed)
                             + ";sync=off;default_engine=lsm;memtable_size=32KB;memory_limit=1MB")) {

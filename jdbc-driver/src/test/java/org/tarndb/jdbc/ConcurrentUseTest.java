@@ -58,16 +58,21 @@ class ConcurrentUseTest {
         holder.close();
     }
 
-    private Future<Integer> waitingUpdate(Statement statement) {
-        return executor.submit(() -> statement.executeUpdate(UPDATE));
+    /** Starts an update, and returns once it waits for the holder's lock. */
+    private Future<Integer> waitingUpdate(Statement statement) throws SQLException {
+        return awaitBlocked(executor.submit(() -> statement.executeUpdate(UPDATE)));
     }
 
-    /** Repeats an action until the task fails, because an early attempt may precede the start of the statement. */
+    private <T> Future<T> awaitBlocked(Future<T> work) throws SQLException {
+        String waits = "SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'";
+        Sql.await(() -> work.isDone() || !column(holder, waits).isEmpty());
+        assertFalse(work.isDone());
+        return work;
+    }
+
+    /** Performs an action and returns the error with which it ends the task. */
     private static SQLException failsAfter(Future<?> work, AutoCloseable action) throws Exception {
-        while (!work.isDone()) {
-            action.close();
-            Thread.onSpinWait();
-        }
+        action.close();
         return assertInstanceOf(
                 SQLException.class,
                 assertThrows(ExecutionException.class, work::get).getCause());
@@ -127,7 +132,7 @@ class ConcurrentUseTest {
     void closingTheStatementEndsTheWait() throws Exception {
         Statement statement = waiter.createStatement();
         SQLException e = failsAfter(waitingUpdate(statement), statement::close);
-        assertTrue(List.of("57014", "55000").contains(e.getSQLState()), e.getSQLState());
+        assertEquals("57014", e.getSQLState());
         holder.rollback();
         assertEquals(1, run(waiter, UPDATE));
     }
@@ -242,11 +247,7 @@ class ConcurrentUseTest {
                 return insert.executeBatch();
             }
         });
-        while (column(holder, "SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'")
-                .isEmpty()) {
-            assertFalse(work.isDone());
-            Thread.onSpinWait();
-        }
+        awaitBlocked(work);
         try (Connection third = DriverManager.getConnection(url)) {
             run(third, "UPDATE t SET v = 5 WHERE id = 2");
             run(third, "CREATE UNIQUE INDEX u ON t (v) ONLINE");

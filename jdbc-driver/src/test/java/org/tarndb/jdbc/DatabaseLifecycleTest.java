@@ -27,6 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.storage.testkit.ChildJvm;
 
 /** Tests how connections share a database, and when the database opens and closes. */
 class DatabaseLifecycleTest {
@@ -144,12 +145,7 @@ class DatabaseLifecycleTest {
 
     /** Returns whether a separate process finds the database in use. */
     private boolean isLockedForOtherProcesses() throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        OtherProcess.class.getName(),
-                        url())
+        Process process = ChildJvm.of(OtherProcess.class.getName(), url())
                 .redirectErrorStream(true)
                 .start();
         StringBuilder log = new StringBuilder();

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.testkit.ChildJvm;
 
 /** Tests that an online build resumes after its process is killed. */
 @Timeout(120)
@@ -46,13 +47,7 @@ class KilledBuildTest {
     }
 
     private static void startAndKill(String url, boolean paused) throws Exception {
-        Process child = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Child.class.getName(),
-                        url,
-                        Boolean.toString(paused))
+        Process child = ChildJvm.of(Child.class.getName(), url, Boolean.toString(paused))
                 .redirectErrorStream(true)
                 .start();
         StringBuilder log = new StringBuilder();

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.testkit.YieldingFileSystem;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.Database;
@@ -475,12 +477,13 @@ class LsmEngineTest {
     /** Suspends a dump and the following compactions at each file operation, then crashes or drops the table. */
     @ParameterizedTest
     @ValueSource(strings = {"crash", "drop", "drop and fail"})
+    @Tag("both-tiers")
     void survivesEventAtEveryStep(String event) throws SQLException {
         load(0, 300);
         run("VACUUM");
         SimulatedFileSystem loaded = files.kill();
         boolean working = true;
-        for (int steps = 0; working; steps++) {
+        for (int steps = 0; working; steps += Sweep.stride(3)) {
             reopen(loaded.kill());
             background().hold();
             for (int id = 0; id < 300; id += 50) {

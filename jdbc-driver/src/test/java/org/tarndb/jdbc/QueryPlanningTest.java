@@ -237,13 +237,13 @@ class QueryPlanningTest {
     void timeoutStopsPlanning() throws SQLException {
         String join = "SELECT t.id FROM t, " + repeat(60, ", ", i -> "t t" + i) + " WHERE "
                 + repeat(60, " AND ", i -> "t.id = t" + i + ".id");
-        try (Statement statement = connection.createStatement()) {
+        try (Connection timed = DriverManager.getConnection("jdbc:tarn:mem:query-planning");
+                Statement statement = timed.createStatement()) {
             statement.execute("SET statement_timeout = 300");
             SQLException error = assertThrows(
                     SQLException.class,
                     () -> statement.execute("EXPLAIN WITH j AS NOT MATERIALIZED (" + join + ") "
                             + repeat(150, " UNION ALL ", i -> "SELECT * FROM j WHERE id > " + i)));
-            statement.execute("SET statement_timeout = 0");
             assertEquals("57014", error.getSQLState());
         }
     }

@@ -21,13 +21,15 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.storage.testkit.ChildJvm;
+import org.tarndb.storage.testkit.ExternalPrograms;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Tests queries that exhaust the heap of a separate JVM while another connection commits. */
-@Timeout(180)
 class SmallHeapTest {
     @Test
     void outOfMemoryInReaderLeavesDatabaseUsable(@TempDir Path directory) throws Exception {
@@ -35,13 +37,10 @@ class SmallHeapTest {
     }
 
     private static void runChild(Class<?> program, String option, Path directory) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        Process process = ChildJvm.of(
                         "-Xmx64m",
-                        "-XX:+UseSerialGC",
                         option,
-                        "-cp",
-                        System.getProperty("java.class.path"),
+                        "-Dtarn.test.interop=" + ExternalPrograms.ENABLED,
                         program.getName(),
                         "jdbc:tarn:" + directory.resolve("db") + ";sync=off")
                 .redirectErrorStream(true)
@@ -92,6 +91,7 @@ class SmallHeapTest {
     }
 
     @Test
+    @Tag("both-tiers")
     void largeQueriesNeverExhaustHeap(@TempDir Path directory) throws Exception {
         runChild(LargeQueries.class, "-XX:+ExitOnOutOfMemoryError", directory);
     }
@@ -124,14 +124,14 @@ class SmallHeapTest {
 
         public static void main(String[] arguments) throws Exception {
             try (Connection connection = DriverManager.getConnection(arguments[0])) {
-                List<FutureTask<Integer>> counts = SPILLING.stream()
+                List<FutureTask<Integer>> counts = Sweep.sample(SPILLING, 3).stream()
                         .map(sql -> new FutureTask<>(() -> count(arguments[0], sql)))
                         .toList();
                 counts.forEach(task -> new Thread(task).start());
                 for (FutureTask<Integer> count : counts) {
                     assertEquals(10000, count.get());
                 }
-                for (String value : TOO_LARGE) {
+                for (String value : Sweep.sample(TOO_LARGE, 3)) {
                     assertEquals(
                             "54000",
                             assertThrows(
@@ -246,6 +246,7 @@ class SmallHeapTest {
     }
 
     @Test
+    @Tag("interop")
     void bulkStatementsAndTheirRecoveryNeverExhaustHeap(@TempDir Path directory) throws Exception {
         runChild(BulkStatements.class, "-XX:+ExitOnOutOfMemoryError", directory);
         runChild(BulkRecovery.class, "-XX:+ExitOnOutOfMemoryError", directory);

@@ -17,6 +17,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
@@ -30,7 +31,7 @@ import org.tarndb.txn.view.TableView;
  * the table with an in-memory model. All values are integers, and column names are never reused.
  */
 class AlterTableModelTest {
-    private static final int SEEDS = 4 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int SEEDS = 4 * Sweep.BUDGET;
 
     /** The expected non-key columns in order, and the expected values by primary key and column name. */
     private record Model(List<String> columns, TreeMap<Long, Map<String, @Nullable Long>> rows) {

@@ -3,9 +3,11 @@ package org.tarndb.txn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.BuildFixture.Writer;
 
 /**
@@ -16,7 +18,7 @@ import org.tarndb.txn.BuildFixture.Writer;
 class BuildInterleavingsTest {
     private static final long[] ROWS = {2, 20, 4, 40, 6, 60};
     /** The sampling interval. Each combination of position, kind and outcome starts at a different offset. */
-    private static final int STRIDE = Integer.getInteger("tarn.test.budget", 1) > 1 ? 1 : 5;
+    private static final int STRIDE = Sweep.BUDGET > 1 ? 1 : 5 * Sweep.stride(3);
 
     private static final int WRITER_EVENTS = 3;
     /** The registration, four steps (three initial rows and one inserted row) and the activation. */
@@ -36,6 +38,7 @@ class BuildInterleavingsTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
+    @Tag("both-tiers")
     void buildSucceedsInEveryInterleaving(Kind kind, boolean unique) {
         List<List<Boolean>> all = interleavings(WRITER_EVENTS, BUILD_EVENTS);
         int offset = kind.ordinal() + (unique ? 1 : 0);

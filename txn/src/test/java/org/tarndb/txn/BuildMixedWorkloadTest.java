@@ -39,6 +39,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
@@ -94,7 +95,7 @@ class BuildMixedWorkloadTest {
             ErrorCode.COMMIT_ROLLED_BACK, ErrorCode.SCHEMA_CHANGED, ErrorCode.UNDEFINED_TABLE, ErrorCode.OBJECT_IN_USE);
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 12L * Integer.getInteger("tarn.test.budget", 1));
+        return LongStream.rangeClosed(1, 12L * Sweep.BUDGET);
     }
 
     @ParameterizedTest

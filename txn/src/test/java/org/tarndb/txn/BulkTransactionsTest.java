@@ -18,6 +18,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -28,7 +29,7 @@ class BulkTransactionsTest {
             .withMemoryLimitBytes(1 << 20)
             .withStorage(
                     StorageOptions.defaults().withDefaultEngine(TableEngine.LSM).withMemtableBytes(16 << 10));
-    private static final int SEEDS = 10 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int SEEDS = 10 * Sweep.BUDGET;
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
     private TestDatabase db = open(files, 1);

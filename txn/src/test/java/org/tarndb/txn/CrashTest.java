@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -22,6 +23,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.TableSpec;
@@ -33,7 +35,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
  * Unfinished builds must resume and complete.
  */
 class CrashTest {
-    private static final int CRASH_SEEDS = Integer.getInteger("tarn.test.budget", 1);
+    private static final int CRASH_SEEDS = Sweep.BUDGET;
     private static final BuildOptions BUILD_OPTIONS = BuildOptions.DEFAULT.withStepRows(2);
 
     @FunctionalInterface
@@ -153,6 +155,7 @@ class CrashTest {
 
     @ParameterizedTest
     @EnumSource(TestStorage.class)
+    @Tag("both-tiers")
     void recoversFromPowerFailureAtEveryFileChange(TestStorage configuration) {
         storage = configuration;
         SimulatedFileSystem empty = newDatabase();
@@ -168,7 +171,7 @@ class CrashTest {
         long changes = files.changes();
         reference.close();
         assertTrue(changes > 60, "file modifications: " + changes);
-        for (long cut = 0; cut < changes; cut++) {
+        for (long cut = 0; cut < changes; cut += Sweep.stride(7)) {
             for (long crashSeed = 0; crashSeed < CRASH_SEEDS; crashSeed++) {
                 run(empty.kill(), cut, cut + crashSeed, states);
             }

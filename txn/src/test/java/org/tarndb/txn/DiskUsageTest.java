@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -18,6 +19,7 @@ import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -81,6 +83,7 @@ class DiskUsageTest {
     /** Uses incompressible data and, for LSM, the journal threshold that a larger table would get. */
     @ParameterizedTest
     @EnumSource(TableEngine.class)
+    @Tag("both-tiers")
     void diskUsageStaysBounded(TableEngine engine) {
         DatabaseOptions options = DatabaseOptions.defaults()
                 .withStorage(new StorageOptions(engine, LIVE_BYTES / 8, 0))
@@ -92,7 +95,7 @@ class DiskUsageTest {
             Database database = Database.open(Path.of("/db").toAbsolutePath(), env, options);
             Actor writer = scheduler.actor("writer");
             TableDef table = run(scheduler, writer.call(() -> createTable(database)));
-            for (int round = 0; round <= 40; round++) {
+            for (int round = 0; round <= Sweep.count(12, 40); round++) {
                 writeAll(database, table, scheduler);
                 long peak = files.takePeakBytes();
                 assertTrue(peak <= limit, "round " + round + ": " + peak + " bytes for " + LIVE_BYTES);

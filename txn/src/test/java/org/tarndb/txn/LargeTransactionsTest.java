@@ -21,6 +21,7 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.IndexSpec;
@@ -35,7 +36,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
  */
 class LargeTransactionsTest {
     private static final int ROWS = 600;
-    private static final int ROUNDS = 40 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int ROUNDS = 40 * Sweep.BUDGET;
 
     private final Env env = Env.system();
     private final Database db = Database.withJournal(

@@ -10,7 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Compares random schedules of transactions, builds, checkpoints, journal failures and crashes with a model of the
@@ -18,9 +20,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dtarn.test.first.seed=N} to explore other seeds.
  */
 class ModelCheckTest {
-    private static final int BUDGET = Integer.getInteger("tarn.test.budget", 1);
-    /** The nightly profile has a budget of 100. */
-    private static final long SCHEDULES = BUDGET == 1 ? 250 : 2_000L * BUDGET;
+    private static final long SCHEDULES = Sweep.count(50, Sweep.BUDGET == 1 ? 250 : 2_000);
 
     private static final long FIRST_SEED = Long.getLong("tarn.test.first.seed", 0);
     private static final int EVENTS = 120;
@@ -33,6 +33,7 @@ class ModelCheckTest {
     private final AtomicBoolean failed = new AtomicBoolean();
 
     @Test
+    @Tag("both-tiers")
     void randomSchedulesKeepTheInvariants() throws Throwable {
         CHECKPOINTER.setLevel(Level.OFF);
         Long seed = Long.getLong("tarn.test.seed");

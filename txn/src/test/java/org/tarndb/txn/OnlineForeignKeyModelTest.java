@@ -23,6 +23,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -50,7 +51,7 @@ class OnlineForeignKeyModelTest {
             ErrorCode.DEADLOCK_DETECTED);
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 24L * Integer.getInteger("tarn.test.budget", 1));
+        return LongStream.rangeClosed(1, 24L * Sweep.BUDGET);
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.SimulatedCluster.Commit;
 import org.tarndb.txn.SimulatedCluster.Node;
 import org.tarndb.txn.indexbuild.BuildOptions;
@@ -22,7 +23,7 @@ import org.tarndb.txn.status.TransactionStatus;
 /** Runs random schedules of commits, elections, timeouts, transfers and power failures during a unique index build. */
 class ReplicationModelTest {
     static LongStream seeds() {
-        return LongStream.range(0, 30L * Integer.getInteger("tarn.test.budget", 1));
+        return LongStream.range(0, 30L * Sweep.BUDGET);
     }
 
     @ParameterizedTest

@@ -1,7 +1,9 @@
 package org.tarndb.cli.workload;
 
+import io.trino.tpch.Distributions;
 import io.trino.tpch.Order;
 import io.trino.tpch.OrderGenerator;
+import io.trino.tpch.TextPool;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.Date;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * new rows over the whole table, on both sides of an index build's scan position.
  */
 public final class Orders {
+    private static final int STANDARD_TEXT_POOL_BYTES = 300 << 20;
+
     private static final int BATCH_SIZE = 1_000;
     private static final int ORDERS_PER_CUSTOMER = 10;
 
@@ -30,7 +34,10 @@ public final class Orders {
 
     /** Generates the orders for a TPC-H scale factor. Scale factor 1 has 1,500,000 rows. */
     public Orders(double scale) {
-        generator = new OrderGenerator(scale, 1, 1);
+        // The standard pool of comment text takes seconds to generate, so smaller tables use a smaller one.
+        Distributions distributions = Distributions.getDefaultDistributions();
+        TextPool comments = new TextPool((int) (Math.min(scale, 1) * STANDARD_TEXT_POOL_BYTES), distributions);
+        generator = new OrderGenerator(scale, 1, 1, distributions, comments);
         customers = new int[(int) (scale * OrderGenerator.SCALE_BASE)];
         statuses = new char[customers.length];
         int i = 0;

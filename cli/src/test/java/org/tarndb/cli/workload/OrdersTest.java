@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trino.tpch.Distributions;
 import io.trino.tpch.Order;
 import io.trino.tpch.OrderGenerator;
+import io.trino.tpch.TextPool;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +24,8 @@ class OrdersTest {
     @Test
     void matchesTpchGenerator() {
         long rowNumber = 0;
-        for (Order order : new OrderGenerator(SCALE, 1, 1)) {
+        Distributions distributions = Distributions.getDefaultDistributions();
+        for (Order order : new OrderGenerator(SCALE, 1, 1, distributions, new TextPool(1000, distributions))) {
             long key = order.getOrderKey();
             assertEquals(key, Orders.key(++rowNumber, 0));
             assertEquals(

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.env.FileSystem;
@@ -41,6 +43,7 @@ import org.tarndb.txn.cluster.ClusterOptions;
 
 /** Tests real Ratis servers through JDBC. Elections take seconds, so each test covers several steps. */
 @Timeout(240)
+@Execution(ExecutionMode.CONCURRENT)
 class ClusterTest {
     private static final String PATIENT = ";limbo_timeout=60s";
 
@@ -357,9 +360,8 @@ class ClusterTest {
             cluster.stop(lost);
         }
         cluster.awaitLocal(survivor, "role <> 'LEADER'");
-        cluster.run(survivor, "SET statement_timeout = 200");
-        assertFails("57014", "timeout", () -> cluster.run(survivor, "TABLE t"));
-        cluster.run(survivor, "RESET statement_timeout; SET read_consistency = stale");
+        assertFails("57014", "timeout", () -> cluster.run(survivor, "SET LOCAL statement_timeout = 200; TABLE t"));
+        cluster.run(survivor, "SET read_consistency = stale");
         assertEquals("1", cluster.run(survivor, "TABLE t"));
         cluster.stop(survivor);
 

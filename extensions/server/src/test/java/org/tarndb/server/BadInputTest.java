@@ -13,9 +13,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Clients that misbehave or disappear must not affect other connections. */
 class BadInputTest {
@@ -48,11 +50,12 @@ class BadInputTest {
     }
 
     @Test
+    @Tag("both-tiers")
     void survivesFuzzing() throws Exception {
         try (TestServer server = new TestServer();
                 WireClient bystander = server.logIn()) {
             server.run("CREATE TABLE t (n int)");
-            for (int seed = 0; seed < 400; seed++) {
+            for (int seed = 0; seed < Sweep.count(100, 400); seed++) {
                 boolean authenticated = seed % 2 == 0;
                 try (WireClient client = authenticated ? server.logIn() : new WireClient(server.port)) {
                     byte[] bytes = (authenticated ? queries(client) : login(client)).takePending();

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /** Tests that concurrent transfers preserve the total balance and never overdraw an account. */
@@ -24,7 +25,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 class BankTest {
     private static final int ACCOUNTS = 8;
     private static final long TOTAL = 100 * ACCOUNTS;
-    private static final int TRANSACTIONS = 30 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int TRANSACTIONS = 30 * Sweep.BUDGET;
     private static final String READ = "SELECT balance FROM accounts WHERE id = ?";
 
     @TempDir

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.anomaly.Anomaly;
 import org.tarndb.txn.anomaly.HistoryRecorder;
 import org.tarndb.txn.anomaly.HistoryTransaction;
@@ -33,7 +34,7 @@ class ListAppendTest {
     /** The number of lists in use at any time. It is small to provoke conflicts. */
     private static final int LISTS_IN_USE = 5;
 
-    private static final int TRANSACTIONS = 50 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int TRANSACTIONS = 50 * Sweep.BUDGET;
     /** Transactions per client in one history. Longer histories are slow to check. */
     private static final int TRANSACTIONS_IN_HISTORY = 50;
 

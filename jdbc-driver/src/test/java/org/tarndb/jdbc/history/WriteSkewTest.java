@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
@@ -23,7 +24,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
  */
 @Timeout(300)
 class WriteSkewTest {
-    private static final int TRANSACTIONS = 40 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int TRANSACTIONS = 40 * Sweep.BUDGET;
     private static final int SHIFTS = 3;
     private static final int DOCTORS = 3;
     private static final String ON_CALL = "SELECT count(*) FROM doctors WHERE shift = ? AND on_call";

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.net.ServerSocket;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.cli.cluster.LocalCluster;
 
 /** Unpacks the command-line archive and runs it without the JDK's development modules. */
 class ArchiveIT {
@@ -39,15 +39,11 @@ class ArchiveIT {
                 tarn("shell", "--format", "csv", "-c", "SELECT sum(n) AS total FROM snapshot(" + location + ")"));
         assertTrue(tarn("dump", "db").contains("CREATE TABLE"));
         tarn("check", "db");
-        int port;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            port = socket.getLocalPort();
-        }
         assertEquals(
                 "count\n2\n",
                 tarn(
                         "shell",
-                        "db;limbo_timeout=60s;node=a;peers=a=127.0.0.1:" + port,
+                        "db;limbo_timeout=60s;node=a;peers=a=127.0.0.1:" + LocalCluster.freePort(),
                         "--format=csv",
                         "-c",
                         "SELECT count(*) FROM t"));
@@ -70,7 +66,10 @@ class ArchiveIT {
         ProcessBuilder builder = new ProcessBuilder(directory + "/tarn-" + VERSION + "/bin/tarn");
         builder.command().addAll(List.of(arguments));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("TARN_JAVA_OPTS", "--limit-modules=java.se,jdk.management,jdk.unsupported");
+        builder.environment()
+                .put(
+                        "TARN_JAVA_OPTS",
+                        "-XX:TieredStopAtLevel=1 --limit-modules=java.se,jdk.management,jdk.unsupported");
         Process process =
                 builder.directory(directory.toFile()).redirectErrorStream(true).start();
         process.getOutputStream().close();

@@ -163,8 +163,8 @@ class DdlTest {
     @Test
     void showsAndSetsVariables() {
         assertEquals("on", client.value("SHOW AUTOCOMMIT"));
-        client.run("SET statement_timeout = 1500");
-        assertEquals("1500ms", client.value("SHOW statement_timeout"));
+        client.run("SET statement_timeout = 600500");
+        assertEquals("600500ms", client.value("SHOW statement_timeout"));
         client.run("SET statement_timeout = DEFAULT");
         assertEquals("0", client.value("SHOW statement_timeout"));
         client.run("SET TIME ZONE 'Europe/Paris'");
@@ -174,9 +174,9 @@ class DdlTest {
 
     @Test
     void showAllListsEveryVariable() {
-        client.run("SET statement_timeout = 1500");
+        client.run("SET statement_timeout = 600500");
         List<List<@Nullable Object>> all = client.rows("SHOW ALL");
-        assertTrue(all.contains(List.of("statement_timeout", "1500ms")), all::toString);
+        assertTrue(all.contains(List.of("statement_timeout", "600500ms")), all::toString);
         for (List<@Nullable Object> variable : all) {
             assertEquals(variable.get(1), client.value("SHOW " + variable.get(0)));
         }

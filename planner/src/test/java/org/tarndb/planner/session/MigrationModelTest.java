@@ -22,6 +22,7 @@ import org.tarndb.planner.session.MigrationWorkload.Program;
 import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.indexbuild.BuildOptions;
@@ -33,8 +34,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 class MigrationModelTest {
     private static LongStream seeds(int count) {
         long first = Long.getLong("seed", 0);
-        return LongStream.range(
-                first, first + Integer.getInteger("schedules", count * Integer.getInteger("tarn.test.budget", 1)));
+        return LongStream.range(first, first + Integer.getInteger("schedules", count * Sweep.BUDGET));
     }
 
     @Test

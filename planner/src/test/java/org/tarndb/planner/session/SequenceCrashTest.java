@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -22,6 +23,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 
@@ -78,6 +80,7 @@ class SequenceCrashTest {
     }
 
     @Test
+    @Tag("both-tiers")
     void neverReissuesValueAfterPowerFailureAtAnyFileChange() {
         SimulatedFileSystem initial = runAndCrash(
                 new SimulatedFileSystem(),
@@ -85,7 +88,7 @@ class SequenceCrashTest {
         SimulatedFileSystem complete = initial.kill();
         withDatabase(complete, client -> advanceSequence(client, new AtomicLong()));
         assertTrue(complete.changes() > 60);
-        for (long cut = 0; cut < complete.changes(); cut++) {
+        for (long cut = 0; cut < complete.changes(); cut += Sweep.stride(5)) {
             SimulatedFileSystem files = initial.kill();
             AtomicLong highest = new AtomicLong();
             String name = "power cut at change " + cut;

@@ -21,11 +21,12 @@ import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowSchemas;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 
 /** Tests that rows written under any earlier schema of a table read correctly under its current schema. */
 class TableAlterationsTest {
-    private static final int SEEDS = 60 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int SEEDS = 60 * Sweep.BUDGET;
 
     /** A column in the reference model. Its identity survives renames and ordinal changes. */
     private static final class ModelColumn {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,6 +21,7 @@ import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 
 class CheckpointStoreTest {
     @Test
@@ -94,8 +96,9 @@ class CheckpointStoreTest {
     /** Fails each file operation in turn. A crash after the failure must still leave a complete checkpoint. */
     @ParameterizedTest
     @EnumSource(Operation.class)
+    @Tag("both-tiers")
     void remainsUsableAfterIoFailure(Operation operation) {
-        for (int skipCount = 0; skipCount < 14; skipCount++) {
+        for (int skipCount = 0; skipCount < 14; skipCount += Sweep.stride(4)) {
             for (Fault fault : Fault.values()) {
                 SimulatedFileSystem files = newFiles();
                 try (CheckpointFixture fixture = open(files)) {

@@ -25,6 +25,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Crc32c;
 import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
+import org.tarndb.storage.testkit.ChildJvm;
 
 @Timeout(60)
 class DatabaseFilesTest {
@@ -70,14 +71,7 @@ class DatabaseFilesTest {
     @Test
     void otherProcessHoldsLockUntilKilled() throws Exception {
         Path path = temporary.resolve("db");
-        Process holder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "-Xshare:auto",
-                        "-XX:TieredStopAtLevel=1",
-                        LockHolder.class.getName(),
-                        path.toString())
+        Process holder = ChildJvm.of(LockHolder.class.getName(), path.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (BufferedReader output = holder.inputReader(UTF_8)) {

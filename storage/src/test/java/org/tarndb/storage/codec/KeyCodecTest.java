@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 
 /** Tests that encoded keys sort like their values for every type, direction and NULL ordering. */
 class KeyCodecTest {
-    private static final int PAIRS = 3_000 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int PAIRS = 3_000 * Sweep.BUDGET;
 
     static Stream<SqlType> types() {
         return RandomValues.TYPES.stream();

@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 
 class RowLayoutTest {
-    private static final int ROWS = 3_000 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int ROWS = 3_000 * Sweep.BUDGET;
 
     private static void assertRowEquals(@Nullable Object[] expected, @Nullable Object[] actual) {
         assertEquals(expected.length, actual.length);

@@ -13,11 +13,11 @@ import org.tarndb.storage.env.ManualClock;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Tests which records survive power loss when they request different durability levels. */
 @Timeout(60)
 class DurabilityTest {
-    private static final int BUDGET = Integer.getInteger("tarn.test.budget", 1);
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final ManualClock clock = new ManualClock();
@@ -38,7 +38,7 @@ class DurabilityTest {
      */
     @Test
     void powerLossRespectsRequestedDurability() throws InterruptedException {
-        for (long seed = 0; seed < 200L * BUDGET; seed++) {
+        for (long seed = 0; seed < 200L * Sweep.BUDGET; seed++) {
             Random random = new Random(seed);
             SyncPolicy policy = List.of(SyncPolicy.SYNC, SyncPolicy.OFF, SyncPolicy.interval(INTERVAL_NANOS))
                     .get(random.nextInt(3));

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Tests crash recovery against a reference model. The recovered records must be a prefix of the appended records that
@@ -18,7 +20,6 @@ import org.tarndb.storage.error.TarnException;
  */
 @Timeout(120)
 class JournalCrashTest {
-    private static final int BUDGET = Integer.getInteger("tarn.test.budget", 1);
 
     /** The appended records and their reported outcomes, across restarts. */
     private static final class Model {
@@ -51,11 +52,12 @@ class JournalCrashTest {
 
     /** Cuts the power at each file operation of a fixed workload and tries several crash outcomes for each. */
     @Test
+    @Tag("both-tiers")
     void recoversFromCrashAtEveryOperation() throws InterruptedException {
         long changes = runWorkload(JournalFixture.newFiles(), new Model());
         assertTrue(changes > 60, "the schedule makes " + changes + " changes");
         for (long crashPoint = 0; crashPoint < changes; crashPoint++) {
-            for (long seed = 0; seed < 8L * BUDGET; seed++) {
+            for (long seed = 0; seed < Sweep.count(2, 8); seed++) {
                 SimulatedFileSystem files = JournalFixture.newFiles();
                 files.cutPowerAt(crashPoint + files.changes());
                 Model model = new Model();
@@ -132,7 +134,7 @@ class JournalCrashTest {
     /** Runs random workloads that end in a close, a process kill or a system crash while writes are in flight. */
     @Test
     void recoversFromRandomCrashes() throws InterruptedException {
-        for (long seed = 0; seed < 150L * BUDGET; seed++) {
+        for (long seed = 0; seed < 150L * Sweep.BUDGET; seed++) {
             Random random = new Random(seed);
             SimulatedFileSystem files = JournalFixture.newFiles();
             Model model = new Model();

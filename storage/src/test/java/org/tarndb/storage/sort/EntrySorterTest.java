@@ -23,10 +23,11 @@ import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Tests {@link EntrySorter} against {@link Arrays#sort}, and its cleanup after failures and cancellation. */
 class EntrySorterTest {
-    private static final int SEEDS = 40 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int SEEDS = 40 * Sweep.BUDGET;
     private static final Path TEMPORARY = Path.of("/db/tmp");
 
     /** A distribution of generated entries. */

@@ -29,6 +29,7 @@ import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.ChildJvm;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.YieldingFileSystem;
 
@@ -240,12 +241,7 @@ class SortFilesTest {
 
     @Test
     void cleansUpAfterRealProcessIsKilled() throws Exception {
-        Process child = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "-Djava.io.tmpdir=" + directory,
-                        Child.class.getName())
+        Process child = ChildJvm.of("-Djava.io.tmpdir=" + directory, Child.class.getName())
                 .redirectErrorStream(true)
                 .start();
         try (BufferedReader output = child.inputReader(StandardCharsets.UTF_8)) {

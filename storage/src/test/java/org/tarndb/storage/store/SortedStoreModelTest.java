@@ -12,12 +12,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.run.BlockCache;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunDirectory;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 
@@ -37,11 +39,12 @@ class SortedStoreModelTest {
     private final List<Compaction> compactions = new ArrayList<>();
 
     static LongStream seeds() {
-        return LongStream.range(0, 12L * Integer.getInteger("tarn.test.budget", 1));
+        return LongStream.range(0, Sweep.count(3, 12));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("both-tiers")
     void matchesModel(long seed) {
         random.setSeed(seed);
         files.createDirectories(DIRECTORY);

@@ -17,7 +17,7 @@ public final class Interleavings {
     /** The JUnit tag that selects tests for the {@code fray} profile. */
     public static final String TAG = "interleaving";
 
-    private static final int REAL_RUNS = 100 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int REAL_RUNS = 100 * Sweep.BUDGET;
 
     /** A scheduling strategy, loaded through {@link ServiceLoader}. */
     public interface Explorer {

@@ -17,9 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 
 class CursorTest {
-    private static final int SEEDS = 30 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int SEEDS = 30 * Sweep.BUDGET;
     private static final int RANGES = 60;
 
     static Stream<Arguments> seeds() {

@@ -10,13 +10,15 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.Sweep;
 
 class DiffTest {
-    private static final int SEEDS = 30 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int SEEDS = Sweep.count(6, 30);
 
     static Stream<Arguments> seeds() {
         return Stream.of(TestKeys.values())
@@ -26,6 +28,7 @@ class DiffTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("both-tiers")
     void matchesDiffOfReferenceMaps(TestKeys keys, long seed) {
         Random random = new Random(seed);
         int range = 1 << (1 + random.nextInt(9));

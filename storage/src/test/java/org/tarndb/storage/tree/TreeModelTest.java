@@ -10,13 +10,15 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Applies the same random operations to a tree, an editor and a {@link TreeMap} and compares the results. */
 class TreeModelTest {
-    private static final int SEEDS = 12 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int SEEDS = Sweep.count(3, 12);
     private static final int OPERATIONS = 1_500;
     private static final List<Fanout> FANOUTS =
             List.of(new Fanout(4, 4), new Fanout(5, 7), new Fanout(16, 4), new Fanout(4, 12), Fanout.DEFAULT);
@@ -29,6 +31,7 @@ class TreeModelTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("both-tiers")
     void matchesTreeMapForEveryFanout(TestKeys keys, long seed) {
         for (Fanout fanout : FANOUTS) {
             new Scenario(keys, seed, fanout).run();

@@ -12,6 +12,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.Transaction;
@@ -23,7 +24,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
  * cascading rollbacks, clients must see only confirmed data. Replay a failure with {@code -Dtarn.test.seed=N}.
  */
 class LimboHistoryTest {
-    private static final int SCHEDULES = 20 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int SCHEDULES = 20 * Sweep.BUDGET;
     private static final int CLIENTS = 5;
     private static final int TRANSACTIONS = 12;
     private static final int LISTS = 4;

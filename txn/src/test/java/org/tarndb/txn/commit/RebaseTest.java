@@ -24,6 +24,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
@@ -36,7 +37,7 @@ import org.tarndb.txn.view.WriteSetIndexes;
 
 /** Verifies that rebasing changes onto a tip is equivalent to applying them to that tip. */
 class RebaseTest {
-    private static final int SEEDS = 60 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int SEEDS = 60 * Sweep.BUDGET;
     private static final int KEYS = 400;
     private static final TableDef TABLE = new TableDef(
             1,

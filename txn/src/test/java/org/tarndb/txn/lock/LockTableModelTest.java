@@ -20,10 +20,11 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Compares grants, queue order, timeouts and deadlock victims with {@link LockModel} under random schedules. */
 class LockTableModelTest {
-    private static final int SCHEDULES = 150 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int SCHEDULES = 150 * Sweep.BUDGET;
     private static final List<LockMode> MODES = List.of(LockMode.values()).subList(0, 8);
     private static final int EVENTS = 120;
     private static final long MAX_TIMEOUT = 50;

@@ -23,6 +23,7 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Runs real threads on a few keys without timeouts, so a lost wakeup or a missed deadlock hangs the test. The counters
@@ -31,7 +32,7 @@ import org.tarndb.storage.error.TarnException;
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LockTableStressTest {
     private static final int THREADS = 4;
-    private static final int TRANSACTIONS = 5_000 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int TRANSACTIONS = 5_000 * Sweep.BUDGET;
     private static final int KEYS = 4;
 
     private final LockTable locks = new LockTable(Clock.system(), Waits.parking(Clock.system()), LockKey::toString);

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.matrix.CrashSimulation.BuildStage;
 import org.tarndb.txn.matrix.CrashSimulation.WriterStage;
@@ -41,7 +42,7 @@ class CrashMatrixTest {
 
     /** Selects every ninth case unless {@code tarn.test.budget} is raised. */
     private static boolean isSampled(int number) {
-        return ScheduleRunner.BUDGET > 1 || number % 9 == 0;
+        return Sweep.BUDGET > 1 || number % 9 == 0;
     }
 
     private static void run(WriterStage writer, BuildStage build, Change change, boolean writerFirst, long key) {

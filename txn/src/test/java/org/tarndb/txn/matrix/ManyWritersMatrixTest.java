@@ -7,11 +7,12 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Runs three writers and a build with seeded random rows, changes, outcomes and interleavings. */
 class ManyWritersMatrixTest {
     private static final int PARTS = 8;
-    private static final int SEEDS = 20 * ScheduleRunner.BUDGET;
+    private static final int SEEDS = 20 * Sweep.BUDGET;
     private static final List<@Nullable Long> KEYS = Arrays.asList(20L, 40L, 60L, 80L, 100L, 200L, null);
 
     @ParameterizedTest

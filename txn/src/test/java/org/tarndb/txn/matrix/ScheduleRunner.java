@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.TestStorage;
 
 /**
@@ -11,7 +12,6 @@ import org.tarndb.txn.TestStorage;
  * {@code -Dtarn.test.budget=2} or higher to run all interleavings on every engine instead of a sample.
  */
 final class ScheduleRunner {
-    static final int BUDGET = Integer.getInteger("tarn.test.budget", 1);
     private static final Pattern NAME_FILTER = Pattern.compile(System.getProperty("tarn.test.schedule", ""));
 
     private static final List<Event> MAINTENANCE =
@@ -34,7 +34,7 @@ final class ScheduleRunner {
             Consumer<Simulation> finalCheck) {
         int[] index = {0};
         Interleaver.forEach(writer.events(), build.events(), schedule -> {
-            if (BUDGET > 1 || (index[0] + sampleOffset) % stride == 0) {
+            if (Sweep.BUDGET > 1 || (index[0] + sampleOffset) % stride == 0) {
                 run(setup, schedule, " #" + index[0], beginWriters, finalCheck);
             }
             index[0]++;
@@ -55,7 +55,8 @@ final class ScheduleRunner {
         }
 
         int seed = fullName.hashCode();
-        for (TestStorage storage : BUDGET > 1 ? List.of(TestStorage.values()) : List.of(TestStorage.forSeed(seed))) {
+        for (TestStorage storage :
+                Sweep.BUDGET > 1 ? List.of(TestStorage.values()) : List.of(TestStorage.forSeed(seed))) {
             List<Event> events = storage == TestStorage.MEMORY
                     ? schedule
                     : Interleaver.random(new Random(seed), List.of(schedule, MAINTENANCE));

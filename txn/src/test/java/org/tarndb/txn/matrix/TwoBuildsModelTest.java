@@ -23,6 +23,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -42,7 +43,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
  * duplicate.
  */
 class TwoBuildsModelTest {
-    private static final int SEEDS = ScheduleRunner.BUDGET;
+    private static final int SEEDS = Sweep.BUDGET;
     private static final int EVENTS = 60;
     private static final int WRITERS = 3;
     private static final int KEYS = 8;

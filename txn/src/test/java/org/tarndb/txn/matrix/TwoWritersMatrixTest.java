@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.indexbuild.BuildPhase;
 
 /**
@@ -15,7 +17,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
  */
 class TwoWritersMatrixTest {
     private static final int PARTS = 8;
-    private static final int RANDOM_ORDERS = 2 * ScheduleRunner.BUDGET;
+    private static final int RANDOM_ORDERS = Sweep.count(0, 2);
 
     static IntStream parts() {
         return IntStream.range(0, PARTS);
@@ -23,6 +25,7 @@ class TwoWritersMatrixTest {
 
     @ParameterizedTest
     @MethodSource("parts")
+    @Tag("both-tiers")
     void pairwiseScenariosMatchModel(int part) {
         List<TwoWriterScenario> scenarios = TwoWriterScenario.allPairs();
         for (int i = part; i < scenarios.size(); i += PARTS) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.cli.ShellRun;
@@ -35,6 +36,7 @@ class RemoteShellTest {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Xmx256m",
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -135,13 +137,23 @@ class RemoteShellTest {
     }
 
     @Test
-    void holds500ConnectionsAndStopsCleanlyOnSigterm() throws Exception {
+    void stopsCleanlyOnSigterm() throws Exception {
+        stopWithOpenTransactions(20);
+    }
+
+    @Test
+    @Tag("interop")
+    void holds500Connections() throws Exception {
+        stopWithOpenTransactions(500);
+    }
+
+    private static void stopWithOpenTransactions(int count) throws Exception {
         ShellDriver driver = new RemoteDriver.Factory().forAddress(address);
         List<Connection> connections = new ArrayList<>();
         try (Connection first = driver.connect();
                 Statement statement = first.createStatement()) {
             statement.execute("CREATE TABLE kept (n int PRIMARY KEY); INSERT INTO kept VALUES (-1)");
-            for (int i = 0; i < 500; i++) {
+            for (int i = 0; i < count; i++) {
                 connections.add(driver.connect());
                 connections.get(i).createStatement().execute("BEGIN; INSERT INTO kept VALUES (" + i + ")");
             }

@@ -51,7 +51,7 @@ class DynamoDbProtocolTest {
 
     private static StorePair newStores() {
         DynamoDbOptions options = newTable();
-        return new StorePair("memory, dynamodb", MemoryObjectStore::new, () -> FakeDynamoDb.open(options));
+        return new StorePair("memory, dynamodb", MemoryObjectStore::new, () -> FakeDynamoDb.open(options), true);
     }
 
     @Nested

@@ -116,6 +116,6 @@ final class S3Server {
     /** Returns an S3 object store paired with an in-memory manifest store. */
     static StorePair pair() {
         URI location = INSTANCE.newLocation();
-        return new StorePair("s3, memory", clock -> INSTANCE.open(location), MemoryManifestStore::new);
+        return new StorePair("s3, memory", clock -> INSTANCE.open(location), MemoryManifestStore::new, true);
     }
 }

@@ -3,10 +3,11 @@ package org.tarndb.snapshots.manifest;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Runs {@link ProtocolModel} with many seeds. {@code -Dtarn.test.budget} multiplies their number. */
 class ProtocolModelTest {
-    private static final int SEEDS = 25 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int SEEDS = 25 * Sweep.BUDGET;
 
     @Test
     void randomSchedulesPreserveHistory() {

@@ -44,6 +44,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 
 class ParquetRoundTripTest {
@@ -111,7 +112,7 @@ class ParquetRoundTripTest {
 
     @Test
     void roundTripsAllTypes() throws IOException {
-        long seed = new Random().nextLong();
+        long seed = Sweep.seed();
         TableDef table = SampleTables.ofAllTypes();
         FileSchema schema = FileSchema.of(table);
         List<@Nullable Object[]> rows = fileRows(table, 800, new Random(seed));
@@ -139,7 +140,7 @@ class ParquetRoundTripTest {
 
     @Test
     void pruningNeverDropsMatchingRows() throws IOException {
-        long seed = new Random().nextLong();
+        long seed = Sweep.seed();
         Random random = new Random(seed);
         TableDef table = SampleTables.ofAllTypes();
         FileSchema schema = FileSchema.of(table);
@@ -202,7 +203,7 @@ class ParquetRoundTripTest {
     @ParameterizedTest
     @ValueSource(strings = {"INTEGER", "BIGINT"})
     void integerReaderReportsPositions(String type) throws IOException {
-        long seed = new Random().nextLong();
+        long seed = Sweep.seed();
         Random random = new Random(seed);
         SqlType written = type.equals("INTEGER") ? SqlType.INTEGER : SqlType.BIGINT;
         FileSchema schema = FileSchema.of(numbers(written));

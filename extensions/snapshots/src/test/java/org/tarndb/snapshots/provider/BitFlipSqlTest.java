@@ -17,13 +17,15 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Flips single bits in Parquet files and verifies that queries never return wrong rows. */
 class BitFlipSqlTest {
-    private static final int FLIPS = Integer.getInteger("tarn.test.flips", 200);
+    private static final int FLIPS = Integer.getInteger("tarn.test.flips", Sweep.count(50, 200));
 
     @TempDir
     Path directory;
@@ -52,13 +54,14 @@ class BitFlipSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-deletes.parquet", "-data.parquet"})
+    @Tag("both-tiers")
     void bitFlipIsDetectedOrHarmless(String kind) throws IOException, SQLException {
         Path file = file(kind);
         byte[] original = Files.readAllBytes(file);
         List<String> expected = rows("SELECT * FROM t ORDER BY id");
         String query = "SELECT * FROM snapshot('" + directory.resolve("t") + "') ORDER BY id";
         assertEquals(expected, rows(query));
-        long seed = new Random().nextLong();
+        long seed = Sweep.seed();
         Random random = new Random(seed);
         List<String> violations = new ArrayList<>();
         int detected = 0;

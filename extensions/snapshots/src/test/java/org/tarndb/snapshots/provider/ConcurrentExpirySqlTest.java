@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 import org.tarndb.snapshots.testkit.StoreFaults;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Publishes and expires concurrently before each store call of a statement. The statement must succeed or report a
@@ -125,7 +127,7 @@ class ConcurrentExpirySqlTest {
     private List<String> unexpectedErrors(String text, int files, int times) throws SQLException {
         List<String> unexpectedErrors = new ArrayList<>();
         boolean isDone = false;
-        for (int call = 0; !isDone; call++) {
+        for (int call = 0; !isDone; call += Sweep.stride(5)) {
             String name = "t" + locationCount++;
             int version = publish(name, files);
             Interference interference = new Interference(call, times, () -> replaceAndExpire(name));
@@ -165,6 +167,7 @@ class ConcurrentExpirySqlTest {
                 "EXPIRE SNAPSHOTS FROM #at RETAIN 2 VERSIONS",
                 "PUBLISH TABLE t TO #at"
             })
+    @Tag("both-tiers")
     void concurrentExpiryIsNotReportedAsCorruption(String statement) throws Exception {
         assertEquals(List.of(), unexpectedErrors(statement, 2, 1));
         assertEquals(List.of(), unexpectedErrors(statement, 2, 2));
@@ -213,6 +216,7 @@ class ConcurrentExpirySqlTest {
     /** Ten manifests are enough for Iceberg's worker pool to be used. */
     @ParameterizedTest
     @ValueSource(strings = "SELECT * FROM snapshot(#at, #version) WHERE x < 2")
+    @Tag("both-tiers")
     void handlesExpiryDuringParallelManifestReads(String statement) throws Exception {
         assertEquals(List.of(), unexpectedErrors(statement, 10, 1));
     }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.snapshots.testkit.SqlClient;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Corrupts or deletes each kind of object. A statement must either return the correct result or fail with XX001 and the
@@ -43,7 +44,7 @@ class CorruptedObjectsSqlTest {
     private SqlClient sql;
     private String manifestStore = "object_store";
     private Map<Path, byte[]> original = new TreeMap<>();
-    private final long seed = new Random().nextLong();
+    private final long seed = Sweep.seed();
     private final Random random = new Random(seed);
     private final List<String> violations = new ArrayList<>();
     private int detected;

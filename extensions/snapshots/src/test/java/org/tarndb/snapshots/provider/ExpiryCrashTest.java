@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.tarndb.snapshots.testkit.ScriptedFaults;
 import org.tarndb.snapshots.testkit.SimulatedCrash;
 import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Interrupts EXPIRE SNAPSHOTS at each store call. Retained versions must stay readable, other versions must be intact
@@ -116,6 +118,7 @@ class ExpiryCrashTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "directory"})
+    @Tag("both-tiers")
     void resumesAfterFaultAtAnyCall(String store) throws Exception {
         publishAll(store);
         copy(directory.resolve("place"), directory.resolve("saved"));
@@ -126,7 +129,7 @@ class ExpiryCrashTest {
         List<StoreCall> calls = List.copyOf(noFaults.calls());
         List<String> expectedFiles = files();
         assertEquals(List.of(TAGGED, VERSIONS), listVersions());
-        for (int call = 0; call < calls.size(); call++) {
+        for (int call = 0; call < calls.size(); call += Sweep.stride(5)) {
             for (Fault fault : Fault.values()) {
                 // A crash at a read is equivalent to a crash after the preceding write.
                 if (fault == Fault.FAILURE || calls.get(call).operation().isWrite()) {

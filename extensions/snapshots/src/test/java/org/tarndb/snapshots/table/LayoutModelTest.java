@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.snapshots.table.LayoutFixture.DataFileRows;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -104,7 +105,7 @@ class LayoutModelTest {
     @ParameterizedTest
     @MethodSource("layouts")
     void everySnapshotMatchesSourceVersion(Layout layout) {
-        long seed = new Random().nextLong();
+        long seed = Sweep.seed();
         Random random = new Random(seed);
         String context = layout + ", seed " + seed;
         LayoutFixture table = new LayoutFixture(temporary, 8 << 10);

@@ -30,6 +30,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -41,7 +42,7 @@ class PruningTest {
     /** Uses many tiny files for each type, so that any error in a bound loses rows. */
     @Test
     void pruningNeverDropsMatchingRows() {
-        long seed = new Random().nextLong();
+        long seed = Sweep.seed();
         Random random = new Random(seed);
         int skipped = 0;
         for (SqlType type : SampleTables.allTypes()) {

@@ -47,6 +47,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 
 class PublishingTest {
@@ -139,7 +140,7 @@ class PublishingTest {
 
     @Test
     void roundTripsAllTypes() {
-        long seed = new Random().nextLong();
+        long seed = Sweep.seed();
         Random random = new Random(seed);
         TableDef table = SampleTables.ofAllTypes();
         database.define(table);
@@ -264,7 +265,7 @@ class PublishingTest {
     /** Publishes random changes and randomly evicts the cached version. */
     @Test
     void everySnapshotMatchesSourceVersion() {
-        long seed = new Random().nextLong();
+        long seed = Sweep.seed();
         Random random = new Random(seed);
         database.define(table(1, SqlType.VARCHAR, SqlType.INTEGER));
         Map<Long, List<String>> bySnapshot = new HashMap<>();

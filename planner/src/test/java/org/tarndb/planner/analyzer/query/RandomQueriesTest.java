@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Compares the results of random queries with H2, with secondary indexes enabled and disabled. */
 class RandomQueriesTest {
@@ -18,7 +19,7 @@ class RandomQueriesTest {
 
     @Test
     void resultsMatchH2() throws SQLException {
-        int budget = Integer.getInteger("tarn.test.budget", 1);
+        int budget = Sweep.BUDGET;
         for (long round = 0; round < budget; round++) {
             long seed = Long.getLong("tarn.test.seed", SEED + round);
             try (PlannerFixture tarn = new PlannerFixture();

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 
 /** Compares joins of random rows, including NULL and duplicate keys, with a naive nested loop model. */
@@ -138,8 +140,9 @@ class JoinModelTest {
 
     @ParameterizedTest
     @EnumSource(JoinKind.class)
+    @Tag("both-tiers")
     void hashAndNestedLoopJoinsMatchModel(JoinKind kind) {
-        for (long seed = 0; seed < 60; seed++) {
+        for (long seed = 0; seed < Sweep.count(15, 60); seed++) {
             Random random = new Random(seed);
             TestRows left = rows(random, LEFT, random.nextInt(6) == 0 ? 0 : random.nextInt(120));
             TestRows right = rows(random, RIGHT, random.nextInt(6) == 0 ? 0 : random.nextInt(120));

@@ -24,6 +24,7 @@ import org.tarndb.snapshots.layout.LayoutOptions;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.snapshots.schema.RowConverter;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 
@@ -103,7 +104,7 @@ class DuckDbTest {
 
     @Test
     void readsEveryTypeExactly() throws SQLException {
-        long seed = new Random().nextLong();
+        long seed = Sweep.seed();
         PublishedDirectory published = new PublishedDirectory(directory);
         published.fillWithAllTypes(300, new Random(seed));
         published.publish();

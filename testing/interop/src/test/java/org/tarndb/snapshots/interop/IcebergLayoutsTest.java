@@ -32,6 +32,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -91,7 +92,7 @@ class IcebergLayoutsTest {
 
     @Test
     void partitionTransformsMatchIcebergForEveryType() throws IOException {
-        long seed = new Random().nextLong();
+        long seed = Sweep.seed();
         published.fillWithAllTypes(24, new Random(seed));
         TableDef table = published.database.table(1);
         int terms = 0;

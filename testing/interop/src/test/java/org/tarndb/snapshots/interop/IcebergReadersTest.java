@@ -31,6 +31,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 
 /** Reads published tables by path with the Iceberg Java library. */
@@ -58,7 +59,7 @@ class IcebergReadersTest {
 
     @Test
     void readsEveryTypeExactly() throws IOException {
-        long seed = new Random().nextLong();
+        long seed = Sweep.seed();
         published.fillWithAllTypes(300, new Random(seed));
         published.publish();
         IcebergRows.assertSame(IcebergRows.expected(published.database), IcebergRows.of(load()), "seed " + seed);

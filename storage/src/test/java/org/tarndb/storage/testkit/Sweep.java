@@ -1,0 +1,40 @@
+package org.tarndb.storage.testkit;
+
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/**
+ * The size of a test that repeats over many seeds or fault positions. The first tier runs a sample and the second runs
+ * the whole sweep, so a test that takes a sample must be tagged "both-tiers".
+ */
+public final class Sweep {
+    /** A multiplier for the number of seeds. The nightly profile sets it to 100. */
+    public static final int BUDGET = Integer.getInteger("tarn.test.budget", 1);
+
+    private static final boolean FULL = ExternalPrograms.ENABLED || BUDGET > 1;
+
+    private Sweep() {}
+
+    /** Returns the number of seeds or rounds to run. */
+    public static int count(int sample, int full) {
+        return FULL ? full * BUDGET : sample;
+    }
+
+    /** Returns the distance between the cases to run: {@code sample} in the first tier, and otherwise 1. */
+    public static int stride(int sample) {
+        return FULL ? 1 : sample;
+    }
+
+    /** Returns the cases at the multiples of {@code stride(sample)}. */
+    public static <T> List<T> sample(List<T> cases, int sample) {
+        return IntStream.iterate(0, i -> i < cases.size(), i -> i + stride(sample))
+                .mapToObj(cases::get)
+                .toList();
+    }
+
+    /** Returns {@code -Dtarn.test.seed}. Its default is fixed, unless the budget is raised. */
+    public static long seed() {
+        return Long.getLong("tarn.test.seed", BUDGET > 1 ? new Random().nextLong() : 1);
+    }
+}
