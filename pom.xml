@@ -113,10 +113,10 @@
     <test.forks>1</test.forks>
     <!-- Short test runs finish sooner without the optimizing JIT compiler. -->
     <test.jit.level>1</test.jit.level>
-    <!-- JUnit tags that the default build excludes. Each has a profile of the same name. -->
-    <test.excluded.groups>nightly | interop</test.excluded.groups>
+    <!-- JUnit tags that the default build excludes. See CONTRIBUTING.md. -->
+    <test.excluded.groups>nightly | interop | slow</test.excluded.groups>
     <test.groups/>
-    <test.interop>false</test.interop>
+    <test.extended>false</test.extended>
     <!-- The time limit for a test that has no @Timeout. -->
     <test.timeout>5m</test.timeout>
   </properties>
@@ -559,7 +559,7 @@
             <excludedGroups>${test.excluded.groups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <tarn.test.interop>${test.interop}</tarn.test.interop>
+              <tarn.test.extended>${test.extended}</tarn.test.extended>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
@@ -603,7 +603,7 @@
           <artifactId>pitest-maven</artifactId>
           <version>1.30.2</version>
           <configuration>
-            <excludedGroups>nightly,interop</excludedGroups>
+            <excludedGroups>nightly,interop,slow</excludedGroups>
             <failWhenNoMutations>false</failWhenNoMutations>
             <parseSurefireConfig>false</parseSurefireConfig>
             <additionalClasspathElements>${project.basedir}/src/test/services</additionalClasspathElements>
@@ -780,7 +780,7 @@
         <module>testing/lincheck</module>
       </modules>
       <properties>
-        <test.excluded.groups>interop</test.excluded.groups>
+        <test.excluded.groups>interop | slow</test.excluded.groups>
         <test.timeout>8h</test.timeout>
         <test.jit.level>4</test.jit.level>
       </properties>
@@ -797,13 +797,13 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs the tests against the real programs that testing/install-programs installs. -->
+    <!-- The second tier: whole sweeps, slow tests, and tests against the programs of testing/install-programs. -->
     <profile>
-      <id>interop</id>
+      <id>extended</id>
       <properties>
         <test.excluded.groups>nightly</test.excluded.groups>
-        <test.groups>interop | both-tiers</test.groups>
-        <test.interop>true</test.interop>
+        <test.groups>interop | slow | both-tiers</test.groups>
+        <test.extended>true</test.extended>
       </properties>
     </profile>
     <!-- Attaches source and Javadoc jars. -->

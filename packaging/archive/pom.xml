@@ -78,7 +78,7 @@
           </execution>
         </executions>
         <configuration>
-          <skipITs>${test.interop}</skipITs>
+          <skipITs>${test.extended}</skipITs>
           <systemPropertyVariables>
             <tarn.version>${project.version}</tarn.version>
           </systemPropertyVariables>

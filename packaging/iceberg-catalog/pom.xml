@@ -134,7 +134,7 @@
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <systemPropertyVariables>
             <catalog.jar>${project.build.directory}/${project.build.finalName}.jar</catalog.jar>
-            <tarn.test.interop>true</tarn.test.interop>
+            <tarn.test.extended>true</tarn.test.extended>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -192,7 +192,7 @@
           </execution>
         </executions>
         <configuration>
-          <skipITs>${test.interop}</skipITs>
+          <skipITs>${test.extended}</skipITs>
           <!-- Runs the SQL scripts with the shaded jar in place of all runtime dependencies. -->
           <classpathDependencyScopeExclude>runtime</classpathDependencyScopeExclude>
           <dependenciesToScan>

@@ -36,7 +36,7 @@
   </dependencies>
   <profiles>
     <profile>
-      <id>interop</id>
+      <id>extended</id>
       <dependencies>
         <!-- Used only for its test scripts (111 MB). -->
         <dependency>

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
 
-/** Conversions of dates and times. The interop tier runs the same cases on PostgreSQL's driver. */
+/** Conversions of dates and times. The extended tier runs the same cases on PostgreSQL's driver. */
 @Tag("both-tiers")
 class DateConversionTest {
     private Connection connection;

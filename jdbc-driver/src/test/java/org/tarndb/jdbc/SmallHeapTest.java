@@ -40,7 +40,7 @@ class SmallHeapTest {
         Process process = ChildJvm.of(
                         "-Xmx64m",
                         option,
-                        "-Dtarn.test.interop=" + ExternalPrograms.ENABLED,
+                        "-Dtarn.test.extended=" + ExternalPrograms.ENABLED,
                         program.getName(),
                         "jdbc:tarn:" + directory.resolve("db") + ";sync=off")
                 .redirectErrorStream(true)
@@ -246,7 +246,7 @@ class SmallHeapTest {
     }
 
     @Test
-    @Tag("interop")
+    @Tag("slow")
     void bulkStatementsAndTheirRecoveryNeverExhaustHeap(@TempDir Path directory) throws Exception {
         runChild(BulkStatements.class, "-XX:+ExitOnOutOfMemoryError", directory);
         runChild(BulkRecovery.class, "-XX:+ExitOnOutOfMemoryError", directory);

@@ -68,7 +68,7 @@ class CatalogClientsTest {
         return PostgresServer.url().replace("/postgres?user=postgres", "/tarn?user=tarn");
     }
 
-    /** The interop tier checks the expected text against PostgreSQL, and replaces it with {@code -Drecord=true}. */
+    /** The extended tier checks the expected text against PostgreSQL, and replaces it with {@code -Drecord=true}. */
     @Test
     @Tag("both-tiers")
     void pgjdbcReportsSameMetadata() throws IOException, SQLException {

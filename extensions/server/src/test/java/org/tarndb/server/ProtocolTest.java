@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
 
-/** The message flow. The interop tier runs the same exchanges against PostgreSQL, which verifies the expectations. */
+/** The message flow. The extended tier runs the same exchanges against PostgreSQL, which verifies the expectations. */
 @Tag("both-tiers")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProtocolTest {
@@ -331,7 +331,7 @@ class ProtocolTest {
 
     @Test
     @DisabledIfSystemProperty(
-            named = "tarn.test.interop",
+            named = "tarn.test.extended",
             matches = "true",
             disabledReason =
                     "PostgreSQL commits, because RunFromStore sends RETURNING rows without checking for a cancel")

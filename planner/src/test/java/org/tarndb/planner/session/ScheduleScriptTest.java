@@ -23,7 +23,7 @@ import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.txn.TestStorage;
 
 /**
- * Runs the schedules of several connections in {@code src/test/schedules} on both engines and, in the interop tier, on
+ * Runs the schedules of several connections in {@code src/test/schedules} on both engines and, in the extended tier, on
  * PostgreSQL, where {@code -Drecord=true} replaces the expected results.
  *
  * <p>An empty line separates schedules, each of which starts with an empty database. A step is a line with the name of

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 /**
  * Runs the programs that {@code testing/install-programs} installs. A missing program fails the test.
  *
- * <p>Tests tagged "interop" run only under {@code mvn verify -Pinterop}. Tests tagged "both-tiers" also run in the default
- * build, and use {@link #ENABLED} to choose between a real server and an in-process one.
+ * <p>Tests tagged "interop" run only with {@code -Pextended}. Tests tagged "both-tiers" also run in the default build,
+ * and use {@link #ENABLED} to choose between a real server and an in-process one.
  */
 public final class ExternalPrograms {
-    /** Whether the tests are running in the interop tier. */
-    public static final boolean ENABLED = Boolean.getBoolean("tarn.test.interop");
+    /** Whether the tests are running in the extended tier. */
+    public static final boolean ENABLED = Boolean.getBoolean("tarn.test.extended");
 
     private static final long TIMEOUT_SECONDS = 180;
     private static final Set<DatagramSocket> PORT_CLAIMS = ConcurrentHashMap.newKeySet();
@@ -40,7 +40,7 @@ public final class ExternalPrograms {
     /** Returns the command line that runs an installed program. The list is mutable. */
     public static List<String> command(String program, String... arguments) {
         if (!ENABLED) {
-            throw new IllegalStateException("a test that needs " + program + " must run with -Pinterop");
+            throw new IllegalStateException("a test that needs " + program + " must run with -Pextended");
         }
         String prefix = System.getenv().getOrDefault("TARN_PROGRAMS", System.getenv("HOME") + "/.cache/tarn/programs");
         Path executable = Path.of(prefix, "bin", program);

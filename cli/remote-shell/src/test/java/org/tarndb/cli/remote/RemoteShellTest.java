@@ -142,7 +142,7 @@ class RemoteShellTest {
     }
 
     @Test
-    @Tag("interop")
+    @Tag("slow")
     void holds500Connections() throws Exception {
         stopWithOpenTransactions(500);
     }

@@ -20,7 +20,7 @@ import org.tarndb.snapshots.testkit.StorePair;
 import org.tarndb.snapshots.testkit.TableLifecycleSuite;
 import org.tarndb.storage.testkit.ExternalPrograms;
 
-/** Runs the manifest store contract and the protocol suites against the fake server or, in the interop tier, moto. */
+/** Runs the manifest store contract and the protocol suites against the fake server or, in the extended tier, moto. */
 @Tag("both-tiers")
 class DynamoDbProtocolTest {
     private static final FakeDynamoDb FAKE = new FakeDynamoDb();

@@ -1,4 +1,4 @@
-/** Tests of the DynamoDB manifest store, against an in-process fake and, in the interop tier, against moto. */
+/** Tests of the DynamoDB manifest store, against an in-process fake and, in the extended tier, against moto. */
 @NullMarked
 package org.tarndb.snapshots.dynamodb;
 

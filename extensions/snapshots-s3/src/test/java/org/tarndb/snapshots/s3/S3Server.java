@@ -18,7 +18,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import software.amazon.awssdk.core.sync.RequestBody;
 
-/** The S3 server shared by all tests: in-process S3Proxy by default, and SeaweedFS in the interop tier. */
+/** The S3 server shared by all tests: in-process S3Proxy by default, and SeaweedFS in the extended tier. */
 final class S3Server {
     static final String BUCKET = "tests";
     /** The POM sets these properties for the SDK's credential chain. */

@@ -216,7 +216,7 @@ class ConcurrentTagSqlTest {
         "directory, CREATE TAG new ON #at VERSION 1, 2=old, 1=new 2=old",
         "directory, DROP TAG old ON #at, 2=old, ''"
     })
-    @Tag("interop")
+    @Tag("slow")
     void reportedOutcomeMatchesTags(String store, String statement, String before, String after) throws SQLException {
         assertOutcomeMatchesTags(store, statement, before, after);
     }
@@ -243,7 +243,7 @@ class ConcurrentTagSqlTest {
         "directory, publish, 1",
         "directory, expire, 1"
     })
-    @Tag("interop")
+    @Tag("slow")
     void toleratesConcurrentChangeAtAnyCall(String store, String operation, int times) throws SQLException {
         for (String statement : List.of(
                 "CREATE TAG new ON #at VERSION 2",

@@ -212,7 +212,7 @@ class FailedClaimSqlTest {
     /** Injects a failure, a lost response and a rejection at each store call. */
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "directory"})
-    @Tag("interop")
+    @Tag("slow")
     void allVersionsStayReadableAfterFaultAtAnyCall(String manifestStore) throws Exception {
         ScriptedFaults noFaults = new ScriptedFaults();
         sql.run(publishSql(manifestStore));

@@ -26,7 +26,7 @@ import org.tarndb.cli.cluster.Nemesis.Fault;
  * load, and compares the nodes. The system properties {@code rounds}, {@code seed} and {@code faults} (a comma-separated list) select the
  * faults; the seed does not fix the timing. A failed run keeps the nodes' files and output.
  */
-@Tag("interop")
+@Tag("slow")
 @EnabledOnOs(OS.LINUX)
 class FaultToleranceTest {
     /** The first rounds, which all hit the leader. Later rounds are random. */

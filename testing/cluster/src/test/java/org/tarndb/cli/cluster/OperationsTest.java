@@ -57,13 +57,13 @@ class OperationsTest {
     }
 
     @Test
-    @Tag("interop")
+    @Tag("slow")
     void demoVerifiesAllNodes() {
         run(new ClusterDemo(), 0, "(?s)SIGKILL.*new leader.*identical rows", "--rows=5000");
     }
 
     @Test
-    @Tag("interop")
+    @Tag("slow")
     void poolFollowsFailoversAndRollingRestart() throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, LocalCluster.QUICK_START, PATIENT);
                 Network network = new Network(cluster);
@@ -126,7 +126,7 @@ class OperationsTest {
     }
 
     @Test
-    @Tag("interop")
+    @Tag("slow")
     void commandsChangeAndRecoverCluster() throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, LocalCluster.QUICK_START, PATIENT)) {
             LocalNode first = cluster.start();
