@@ -2,11 +2,14 @@ package org.tarndb.replication;
 
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.replica.Replica;
 
 /**
  * The detector of a disk that hangs or keeps failing. It counts ticks instead of time, so a pause of the whole process
- * is not a stall. Only {@link #problem} is thread-safe.
+ * is not a stall. Only {@link #tick} is confined to one thread.
  */
 final class DiskMonitor {
     private static final int STALL_TIMEOUTS = 5;
@@ -17,6 +20,8 @@ final class DiskMonitor {
     private final long ticksPerTimeout;
 
     private CompletableFuture<Void> probe = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> readRetry = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> checkpointRetry = CompletableFuture.completedFuture(null);
     private long ticks;
     private long flushedIndex;
     private long appliedIndex;
@@ -25,9 +30,12 @@ final class DiskMonitor {
     private long flushTick;
     private long applyTick;
     private long probeTick;
+    private long roleTick;
     private long checkpointTick;
+    private long readTick;
 
     private volatile String problem = "";
+    private volatile boolean damaged;
 
     DiskMonitor(NodeContext context, RaftLog log, Watermark watermark) {
         this.context = context;
@@ -35,6 +43,11 @@ final class DiskMonitor {
         this.watermark = watermark;
         this.ticksPerTimeout =
                 Math.max(1, context.config().options.electionTimeout().toMillis() / RatisLog.TICK_MILLIS);
+        this.damaged = isCorruption(context.replica().damage());
+    }
+
+    private static boolean isCorruption(@Nullable TarnException error) {
+        return error != null && error.code() == ErrorCode.FILE_CORRUPTED;
     }
 
     /** Returns why this node should not lead, or empty text. */
@@ -42,14 +55,20 @@ final class DiskMonitor {
         return problem;
     }
 
-    void tick(boolean leader) {
+    /** Returns whether a run is corrupted, or has remained unreadable although the read was repeated. */
+    boolean isDamaged() {
+        return damaged;
+    }
+
+    void tick(boolean leader, boolean updatingRole) {
+        Replica replica = context.replica();
         ticks++;
         if (flushedIndex != log.getFlushIndex() || flushedIndex >= log.getNextIndex() - 1) {
             flushedIndex = log.getFlushIndex();
             flushTick = ticks;
         }
-        if (appliedIndex != context.replica().appliedIndex() || appliedIndex >= log.getLastCommittedIndex()) {
-            appliedIndex = context.replica().appliedIndex();
+        if (appliedIndex != replica.appliedIndex() || appliedIndex >= log.getLastCommittedIndex()) {
+            appliedIndex = replica.appliedIndex();
             applyTick = ticks;
         }
         if (probe.isDone()) {
@@ -59,17 +78,40 @@ final class DiskMonitor {
                 probe = CompletableFuture.runAsync(watermark::rewrite, context.executor());
             }
         }
-        TarnException error = context.replica().checkpointError();
-        if (error == null) {
-            checkpointTick = ticks;
+        TarnException readError = replica.damage();
+        TarnException checkpointError = replica.checkpointError();
+        roleTick = updatingRole ? roleTick : ticks;
+        readTick = readError != null ? readTick : ticks;
+        checkpointTick = checkpointError != null ? checkpointTick : ticks;
+
+        // An idle node would never find out that an error was temporary.
+        if (readRetry.isDone() && isRetryDue(readTick)) {
+            readRetry = CompletableFuture.runAsync(replica::probeRuns, context.executor());
         }
-        long oldest = ticks - STALL_TIMEOUTS * ticksPerTimeout;
-        if (Math.min(flushTick, probeTick) < oldest) {
+        if (checkpointRetry.isDone() && isRetryDue(checkpointTick)) {
+            checkpointRetry = CompletableFuture.runAsync(replica::checkpoint, context.executor());
+        }
+
+        damaged = isCorruption(readError) || isStalled(readTick);
+        if (readError != null && damaged) {
+            problem = readError.primaryMessage();
+        } else if (isStalled(flushTick) || isStalled(probeTick)) {
             problem = "a write to the disk has not completed";
-        } else if (error != null && checkpointTick < oldest) {
-            problem = error.primaryMessage();
+        } else if (checkpointError != null && isStalled(checkpointTick)) {
+            problem = checkpointError.primaryMessage();
+        } else if (isStalled(roleTick)) {
+            problem = "a change of role has not completed";
         } else {
-            problem = applyTick < oldest ? "applying log entry " + (appliedIndex + 1) + " has not completed" : "";
+            problem = isStalled(applyTick) ? "applying log entry " + (appliedIndex + 1) + " has not completed" : "";
         }
+    }
+
+    private boolean isStalled(long lastTick) {
+        return ticks - lastTick > STALL_TIMEOUTS * ticksPerTimeout;
+    }
+
+    /** Returns true every other election timeout after the tick. */
+    private boolean isRetryDue(long lastTick) {
+        return ticks > lastTick && (ticks - lastTick) % (2 * ticksPerTimeout) == 0;
     }
 }
