@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +92,8 @@ class KeywordTest {
             "SHOW zzz",
             "CHECK TABLE zzz");
 
+    private static final Map<String, String> TEMPLATE_TREES = new HashMap<>();
+
     static Collection<String> nonReserved() {
         return Keywords.nonReserved();
     }
@@ -102,7 +106,7 @@ class KeywordTest {
     @MethodSource("nonReserved")
     void acceptsNonReservedKeywordAsIdentifier(String word) {
         for (String template : TEMPLATES) {
-            String expected = Trees.format(PARSER.parse(template)).replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
+            String expected = TEMPLATE_TREES.computeIfAbsent(template, text -> Trees.format(PARSER.parse(text))).replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
             String sql = template.replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
             // SHOW TABLES and SHOW INDEXES list catalog objects instead of showing a variable.
             if (!sql.equals("SHOW tables") && !sql.equals("SHOW indexes")) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.error.ErrorCode;
@@ -23,11 +24,12 @@ import org.tarndb.txn.status.TransactionStatus;
 /** Runs random schedules of commits, elections, timeouts, transfers and power failures during a unique index build. */
 class ReplicationModelTest {
     static LongStream seeds() {
-        return LongStream.range(0, 30L * Sweep.BUDGET);
+        return LongStream.range(0, Sweep.count(8, 30));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("both-tiers")
     void outcomesMatchTheDataOnEveryNode(long seed) {
         Random random = new Random(seed);
         List<Commit> commits = new ArrayList<>();

@@ -34,13 +34,14 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 class MigrationModelTest {
     private static LongStream seeds(int count) {
         long first = Long.getLong("seed", 0);
-        return LongStream.range(first, first + Integer.getInteger("schedules", count * Sweep.BUDGET));
+        return LongStream.range(first, first + Integer.getInteger("schedules", count));
     }
 
     @Test
+    @Tag("both-tiers")
     void equalsSerialExecutionInCommitOrder() {
         // In the last seeds, a statement is planned on DDL that then rolls back.
-        LongStream.concat(seeds(200), LongStream.of(4886, 52919, 75404)).forEach(seed -> {
+        LongStream.concat(seeds(Sweep.count(50, 200)), LongStream.of(4886, 52919, 75404)).forEach(seed -> {
             Schedule schedule = new Schedule(seed, true);
             try {
                 schedule.run();
@@ -54,7 +55,7 @@ class MigrationModelTest {
     @Test
     @Tag("interop")
     void equalsPostgres() throws SQLException {
-        for (long seed : seeds(100).toArray()) {
+        for (long seed : seeds(100 * Sweep.BUDGET).toArray()) {
             Schedule schedule = new Schedule(seed, false);
             schedule.run();
             if (!schedule.outcomes().contains("40P01")) { // The two systems may choose different victims.

@@ -133,8 +133,9 @@ class JournalCrashTest {
 
     /** Runs random workloads that end in a close, a process kill or a system crash while writes are in flight. */
     @Test
+    @Tag("both-tiers")
     void recoversFromRandomCrashes() throws InterruptedException {
-        for (long seed = 0; seed < 150L * Sweep.BUDGET; seed++) {
+        for (long seed = 0; seed < Sweep.count(40, 150); seed++) {
             Random random = new Random(seed);
             SimulatedFileSystem files = JournalFixture.newFiles();
             Model model = new Model();

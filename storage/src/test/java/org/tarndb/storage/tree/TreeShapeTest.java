@@ -10,9 +10,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Tests fill factor, height, node access patterns and {@link TreeCheck}. */
 class TreeShapeTest {
@@ -103,9 +105,10 @@ class TreeShapeTest {
     }
 
     @Test
+    @Tag("both-tiers")
     void cursorVisitsOnlyRangeAndAdjacentLeaves() {
         Random random = new Random(5);
-        for (int i = 0; i < 50; i++) {
+        for (int i = 0; i < Sweep.count(10, 50); i++) {
             int low = 1 + random.nextInt(N - 100);
             int length = 1 + random.nextInt(98);
             byte[][] near = new byte[length + 2][];

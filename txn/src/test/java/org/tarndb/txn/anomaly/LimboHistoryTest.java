@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.ObjectName;
@@ -24,13 +25,14 @@ import org.tarndb.txn.isolation.IsolationLevel;
  * cascading rollbacks, clients must see only confirmed data. Replay a failure with {@code -Dtarn.test.seed=N}.
  */
 class LimboHistoryTest {
-    private static final int SCHEDULES = 20 * Sweep.BUDGET;
+    private static final int SCHEDULES = Sweep.count(6, 20);
     private static final int CLIENTS = 5;
     private static final int TRANSACTIONS = 12;
     private static final int LISTS = 4;
 
     @ParameterizedTest
     @EnumSource
+    @Tag("both-tiers")
     void showsOnlyPermittedAnomalies(IsolationLevel level) {
         Long seed = Long.getLong("tarn.test.seed");
         if (seed != null) {

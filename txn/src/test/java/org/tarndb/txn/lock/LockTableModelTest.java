@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -24,12 +25,13 @@ import org.tarndb.storage.testkit.Sweep;
 
 /** Compares grants, queue order, timeouts and deadlock victims with {@link LockModel} under random schedules. */
 class LockTableModelTest {
-    private static final int SCHEDULES = 150 * Sweep.BUDGET;
+    private static final int SCHEDULES = Sweep.count(40, 150);
     private static final List<LockMode> MODES = List.of(LockMode.values()).subList(0, 8);
     private static final int EVENTS = 120;
     private static final long MAX_TIMEOUT = 50;
 
     @Test
+    @Tag("both-tiers")
     void matchesReferenceModel() {
         for (long seed = 1; seed <= SCHEDULES; seed++) {
             List<String> log = new ArrayList<>();
