@@ -22,6 +22,8 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import liquibase.Liquibase;
 import liquibase.Scope;
 import liquibase.command.CommandScope;
@@ -44,10 +46,14 @@ class LiquibaseTest {
     private static final String TABLES =
             "SELECT table_name FROM information_schema.tables WHERE table_schema = 'public' ORDER BY 1";
 
+    /** The strong reference keeps the log level in effect. */
+    private static final Logger LOGGER = Logger.getLogger("liquibase");
+
     private final String url = "jdbc:tarn:mem:" + UUID.randomUUID();
 
     @BeforeAll
-    static void disableAnalytics() {
+    static void disableAnalyticsAndLogging() {
+        LOGGER.setLevel(Level.OFF);
         System.setProperty("liquibase.analytics.enabled", "false");
     }
 

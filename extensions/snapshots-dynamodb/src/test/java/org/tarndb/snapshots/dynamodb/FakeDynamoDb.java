@@ -266,9 +266,9 @@ final class FakeDynamoDb implements AutoCloseable {
             case "CreateTable":
                 return create(request);
             case "GetItem":
-                return table(request.path("ObjectName").asText()).getItem(request);
+                return table(request.path("TableName").asText()).getItem(request);
             case "Query":
-                return table(request.path("ObjectName").asText()).query(request);
+                return table(request.path("TableName").asText()).query(request);
             case "TransactWriteItems":
                 return transact(request);
             default:
@@ -279,7 +279,7 @@ final class FakeDynamoDb implements AutoCloseable {
     /** Executes a transaction, which must be confined to one table. */
     @GuardedBy("this")
     private ObjectNode transact(JsonNode request) throws FakeDynamoDbException {
-        List<String> names = request.path("TransactItems").findValuesAsText("ObjectName").stream()
+        List<String> names = request.path("TransactItems").findValuesAsText("TableName").stream()
                 .distinct()
                 .toList();
         if (names.size() != 1) {
@@ -303,8 +303,8 @@ final class FakeDynamoDb implements AutoCloseable {
 
     @GuardedBy("this")
     private ObjectNode describe(JsonNode request) throws FakeDynamoDbException {
-        FakeTable.checkFields(request, Set.of("ObjectName"));
-        String name = request.path("ObjectName").asText();
+        FakeTable.checkFields(request, Set.of("TableName"));
+        String name = request.path("TableName").asText();
         table(name);
         ObjectNode response = JsonNodeFactory.instance.objectNode();
         response.set("Table", description(name).deepCopy());
@@ -317,8 +317,8 @@ final class FakeDynamoDb implements AutoCloseable {
 
     @GuardedBy("this")
     private ObjectNode create(JsonNode request) throws FakeDynamoDbException {
-        FakeTable.checkFields(request, Set.of("ObjectName", "KeySchema", "AttributeDefinitions", "BillingMode"));
-        String name = request.path("ObjectName").asText();
+        FakeTable.checkFields(request, Set.of("TableName", "KeySchema", "AttributeDefinitions", "BillingMode"));
+        String name = request.path("TableName").asText();
         if (tables.containsKey(name)) {
             throw FakeDynamoDbException.badRequest("ResourceInUseException", "Table already exists: " + name);
         }

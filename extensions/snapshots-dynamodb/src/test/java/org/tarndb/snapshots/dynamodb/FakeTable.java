@@ -24,7 +24,7 @@ final class FakeTable {
     private static final int MAX_ACTIONS = 100;
     private static final Set<String> ACTIONS = Set.of("Put", "Update", "Delete", "ConditionCheck");
     private static final Set<String> ACTION_FIELDS = Set.of(
-            "ObjectName",
+            "TableName",
             "Key",
             "Item",
             "ConditionExpression",
@@ -39,7 +39,7 @@ final class FakeTable {
     private final Map<String, JsonNode> tokens = new HashMap<>();
 
     ObjectNode getItem(JsonNode request) throws FakeDynamoDbException {
-        checkFields(request, Set.of("ObjectName", "Key", "ConsistentRead"));
+        checkFields(request, Set.of("TableName", "Key", "ConsistentRead"));
         checkConsistent(request);
         ObjectNode response = JsonNodeFactory.instance.objectNode();
         ObjectNode item = find(request.path("Key"));
@@ -53,7 +53,7 @@ final class FakeTable {
         checkFields(
                 request,
                 Set.of(
-                        "ObjectName",
+                        "TableName",
                         "ConsistentRead",
                         "KeyConditionExpression",
                         "ExpressionAttributeNames",

@@ -24,6 +24,7 @@ import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 import org.tarndb.snapshots.testkit.StoreFaults;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Tests tagging and expiry with concurrent changes and store failures at each call. The reported outcome must match the
@@ -287,12 +288,13 @@ class ConcurrentTagSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OBJECT_STORE, "directory"})
+    @Tag("both-tiers")
     void retriesRepeatedConflicts(String store) throws SQLException {
-        for (String statement : List.of(
+        for (String statement : Sweep.sample(List.of(
                 "CREATE TAG new ON #at VERSION 2",
                 "CREATE TAG old ON #at",
                 "DROP TAG old ON #at",
-                "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS")) {
+                "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS"), 4)) {
             publish(store);
             Interference interference =
                     new Interference(ConcurrentTagSqlTest::isClaim, 0, 10, concurrentOperation("publish"));
@@ -307,11 +309,12 @@ class ConcurrentTagSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OBJECT_STORE, "directory"})
+    @Tag("both-tiers")
     void reportsAttemptCountWhenRetriesAreExhausted(String store) throws SQLException {
-        for (String statement : List.of(
+        for (String statement : Sweep.sample(List.of(
                 "CREATE TAG new ON #at VERSION 2",
                 "DROP TAG old ON #at",
-                "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS")) {
+                "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS"), 4)) {
             publish(store);
             Interference interference = new Interference(
                     ConcurrentTagSqlTest::isClaim, 0, Integer.MAX_VALUE, concurrentOperation("publish"));
@@ -326,10 +329,11 @@ class ConcurrentTagSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OBJECT_STORE, "directory"})
+    @Tag("both-tiers")
     void concurrentlyTaggedVersionSurvivesExpiry(String store) throws SQLException {
         int kept = 0;
         boolean wasReached = true;
-        for (int call = 0; wasReached; call++) {
+        for (int call = 0; wasReached; call += Sweep.stride(3)) {
             publish(store);
             List<String> errorStates = new ArrayList<>();
             Interference interference = new Interference(anyCall -> true, call, call + 1, () -> {
