@@ -178,6 +178,7 @@ class SerializableModelTest {
                             "T_PKEY",
                             List.of()));
             return scope.schema()
+                    .indexes()
                     .createIndex(created, new IndexSpec("I", List.of(new IndexColumn(1, false, false)), false, false));
         });
         transaction.commit();
