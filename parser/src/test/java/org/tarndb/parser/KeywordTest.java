@@ -106,7 +106,9 @@ class KeywordTest {
     @MethodSource("nonReserved")
     void acceptsNonReservedKeywordAsIdentifier(String word) {
         for (String template : TEMPLATES) {
-            String expected = TEMPLATE_TREES.computeIfAbsent(template, text -> Trees.format(PARSER.parse(text))).replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
+            String expected = TEMPLATE_TREES
+                    .computeIfAbsent(template, text -> Trees.format(PARSER.parse(text)))
+                    .replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
             String sql = template.replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
             // SHOW TABLES and SHOW INDEXES list catalog objects instead of showing a variable.
             if (!sql.equals("SHOW tables") && !sql.equals("SHOW indexes")) {

@@ -41,15 +41,16 @@ class MigrationModelTest {
     @Tag("both-tiers")
     void equalsSerialExecutionInCommitOrder() {
         // In the last seeds, a statement is planned on DDL that then rolls back.
-        LongStream.concat(seeds(Sweep.count(50, 200)), LongStream.of(4886, 52919, 75404)).forEach(seed -> {
-            Schedule schedule = new Schedule(seed, true);
-            try {
-                schedule.run();
-                schedule.replaySerially();
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + "\n" + String.join("\n", schedule.log), e);
-            }
-        });
+        LongStream.concat(seeds(Sweep.count(50, 200)), LongStream.of(4886, 52919, 75404))
+                .forEach(seed -> {
+                    Schedule schedule = new Schedule(seed, true);
+                    try {
+                        schedule.run();
+                        schedule.replaySerially();
+                    } catch (AssertionError | RuntimeException e) {
+                        throw new AssertionError("seed " + seed + "\n" + String.join("\n", schedule.log), e);
+                    }
+                });
     }
 
     @Test

@@ -290,11 +290,13 @@ class ConcurrentTagSqlTest {
     @ValueSource(strings = {OBJECT_STORE, "directory"})
     @Tag("both-tiers")
     void retriesRepeatedConflicts(String store) throws SQLException {
-        for (String statement : Sweep.sample(List.of(
-                "CREATE TAG new ON #at VERSION 2",
-                "CREATE TAG old ON #at",
-                "DROP TAG old ON #at",
-                "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS"), 4)) {
+        for (String statement : Sweep.sample(
+                List.of(
+                        "CREATE TAG new ON #at VERSION 2",
+                        "CREATE TAG old ON #at",
+                        "DROP TAG old ON #at",
+                        "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS"),
+                4)) {
             publish(store);
             Interference interference =
                     new Interference(ConcurrentTagSqlTest::isClaim, 0, 10, concurrentOperation("publish"));
@@ -311,10 +313,12 @@ class ConcurrentTagSqlTest {
     @ValueSource(strings = {OBJECT_STORE, "directory"})
     @Tag("both-tiers")
     void reportsAttemptCountWhenRetriesAreExhausted(String store) throws SQLException {
-        for (String statement : Sweep.sample(List.of(
-                "CREATE TAG new ON #at VERSION 2",
-                "DROP TAG old ON #at",
-                "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS"), 4)) {
+        for (String statement : Sweep.sample(
+                List.of(
+                        "CREATE TAG new ON #at VERSION 2",
+                        "DROP TAG old ON #at",
+                        "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS"),
+                4)) {
             publish(store);
             Interference interference = new Interference(
                     ConcurrentTagSqlTest::isClaim, 0, Integer.MAX_VALUE, concurrentOperation("publish"));
