@@ -5,7 +5,6 @@ import java.io.Writer;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Backup;
@@ -66,8 +65,7 @@ final class StatementExecutor {
     private final StatementPreparer preparer;
     private final ExternalAccess access;
     private final ExternalAccess readOnlyAccess;
-    private final Consumer<String> warnings;
-    private final Function<StatementContext, NestedStatements> nesting = Nested::new;
+    private final StatementContext.Host host;
 
     // The client's options for its next statements.
     long maxRows;
@@ -100,7 +98,7 @@ final class StatementExecutor {
         this.preparer = session.preparer();
         this.access = access;
         this.readOnlyAccess = access.asReadOnly();
-        this.warnings = session::warn;
+        this.host = new StatementContext.Host(engine.database(), session.memory(), session::warn, Nested::new);
     }
 
     Result execute(PreparedScript script, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
@@ -147,15 +145,27 @@ final class StatementExecutor {
             Cancellation cancellation,
             @Nullable StatementContext caller,
             Mode mode) {
+        Cancellation.Registration timer = null;
+        Rows rows = null;
         try {
             prepared.followSearchPath(cancellation);
             requireParameters(prepared, parameters);
-            return limitNanos == 0 || isInstant(prepared)
-                    ? executeInFrame(prepared, parameters, cancellation, caller, mode)
-                    : executeTimed(prepared, parameters, limitNanos, cancellation, caller, mode);
+            if (limitNanos == 0 || isInstant(prepared)) {
+                return executeInFrame(prepared, parameters, cancellation, caller, mode);
+            }
+            // The timer may fire late, when the caller is already reusing its cancellation for the next execution.
+            Cancellation timed = cancellation.newChild();
+            timer = engine.timer().schedule(timed, limitNanos);
+            Result result = executeInFrame(prepared, parameters, timed, caller, mode);
+            rows = result.rows();
+            return rows == null ? result : Result.ofRows(new RowsWithCleanup(rows, timer::close, false));
         } catch (TarnException e) {
             afterError(e);
             throw session.identity().redact(e, prepared);
+        } finally {
+            if (timer != null && rows == null) {
+                timer.close();
+            }
         }
     }
 
@@ -200,31 +210,6 @@ final class StatementExecutor {
                 && planned.isValidFor(transaction.view());
     }
 
-    /**
-     * Executes a statement with a timeout. The timer gets a nested cancellation because it may fire late, when the
-     * caller is already reusing its own cancellation for the next execution.
-     */
-    private Result executeTimed(
-            DefaultPreparedSql prepared,
-            Parameters parameters,
-            long limitNanos,
-            Cancellation cancellation,
-            @Nullable StatementContext caller,
-            Mode mode) {
-        Cancellation timed = cancellation.newChild();
-        Cancellation.Registration timer = engine.timer().schedule(timed, limitNanos);
-        Rows rows = null;
-        try {
-            Result result = executeInFrame(prepared, parameters, timed, caller, mode);
-            rows = result.rows();
-            return rows == null ? result : Result.ofRows(new RowsWithCleanup(rows, timer::close, false));
-        } finally {
-            if (rows == null) {
-                timer.close();
-            }
-        }
-    }
-
     private Result executeInFrame(
             DefaultPreparedSql statement,
             Parameters parameters,
@@ -234,7 +219,7 @@ final class StatementExecutor {
         DefaultPreparedSql prepared =
                 statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
         StatementContext context = newContext(prepared.planArguments(parameters), cancellation);
-        context.enter(caller, mode == Mode.READ_ONLY, nesting);
+        context.enter(caller, mode == Mode.READ_ONLY);
         if (caller == null) {
             context.setCopyStreams(copyInput, copyOutput, binaryCopy);
         }
@@ -399,7 +384,7 @@ final class StatementExecutor {
         Rows rows = write(prepared.sql(), context.cancellation(), scope -> {
             StatementPlan plan = lockedPlan(prepared, scope, context);
             Rows locked = plan instanceof LockingPlan locking
-                    ? open(locking, prepared.sql(), scope, context, mode == Mode.CURSOR, limit)
+                    ? open(locking, prepared.sql(), scope, context, mode, limit)
                     : ((QueryPlan) plan).open(scope.view(), context);
             if (!transaction.commitsEachStatement()) {
                 scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes of a WITH clause.
@@ -411,12 +396,8 @@ final class StatementExecutor {
 
     /** Locks only the rows that the client reads, unless the query also writes. */
     private Rows open(
-            LockingPlan plan,
-            String sql,
-            StatementScope scope,
-            StatementContext context,
-            boolean onDemand,
-            long limit) {
+            LockingPlan plan, String sql, StatementScope scope, StatementContext context, Mode mode, long limit) {
+        boolean onDemand = mode == Mode.CURSOR;
         if ((!onDemand && limit == 0) || plan.writes()) {
             return plan.open(scope, context);
         }
@@ -531,14 +512,7 @@ final class StatementExecutor {
     }
 
     StatementContext newContext(Parameters parameters, Cancellation cancellation) {
-        return new StatementContext(
-                engine.database(),
-                session.memory(),
-                settings.info(),
-                parameters,
-                cancellation,
-                warnings,
-                externalAccess());
+        return new StatementContext(host, settings.info(), parameters, cancellation, externalAccess());
     }
 
     private ExternalAccess externalAccess() {

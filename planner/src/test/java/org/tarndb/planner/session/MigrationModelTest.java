@@ -22,6 +22,7 @@ import org.tarndb.planner.session.MigrationWorkload.Program;
 import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.indexbuild.BuildOptions;
@@ -33,28 +34,29 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 class MigrationModelTest {
     private static LongStream seeds(int count) {
         long first = Long.getLong("seed", 0);
-        return LongStream.range(
-                first, first + Integer.getInteger("schedules", count * Integer.getInteger("tarn.test.budget", 1)));
+        return LongStream.range(first, first + Integer.getInteger("schedules", count));
     }
 
     @Test
+    @Tag("both-tiers")
     void equalsSerialExecutionInCommitOrder() {
         // In the last seeds, a statement is planned on DDL that then rolls back.
-        LongStream.concat(seeds(200), LongStream.of(4886, 52919, 75404)).forEach(seed -> {
-            Schedule schedule = new Schedule(seed, true);
-            try {
-                schedule.run();
-                schedule.replaySerially();
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + "\n" + String.join("\n", schedule.log), e);
-            }
-        });
+        LongStream.concat(seeds(Sweep.count(50, 200)), LongStream.of(4886, 52919, 75404))
+                .forEach(seed -> {
+                    Schedule schedule = new Schedule(seed, true);
+                    try {
+                        schedule.run();
+                        schedule.replaySerially();
+                    } catch (AssertionError | RuntimeException e) {
+                        throw new AssertionError("seed " + seed + "\n" + String.join("\n", schedule.log), e);
+                    }
+                });
     }
 
     @Test
     @Tag("interop")
     void equalsPostgres() throws SQLException {
-        for (long seed : seeds(100).toArray()) {
+        for (long seed : seeds(100 * Sweep.BUDGET).toArray()) {
             Schedule schedule = new Schedule(seed, false);
             schedule.run();
             if (!schedule.outcomes().contains("40P01")) { // The two systems may choose different victims.

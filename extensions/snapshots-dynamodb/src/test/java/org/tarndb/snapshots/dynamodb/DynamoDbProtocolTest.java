@@ -20,7 +20,7 @@ import org.tarndb.snapshots.testkit.StorePair;
 import org.tarndb.snapshots.testkit.TableLifecycleSuite;
 import org.tarndb.storage.testkit.ExternalPrograms;
 
-/** Runs the manifest store contract and the protocol suites against the fake server or, in the interop tier, moto. */
+/** Runs the manifest store contract and the protocol suites against the fake server or, in the extended tier, moto. */
 @Tag("both-tiers")
 class DynamoDbProtocolTest {
     private static final FakeDynamoDb FAKE = new FakeDynamoDb();
@@ -51,7 +51,7 @@ class DynamoDbProtocolTest {
 
     private static StorePair newStores() {
         DynamoDbOptions options = newTable();
-        return new StorePair("memory, dynamodb", MemoryObjectStore::new, () -> FakeDynamoDb.open(options));
+        return new StorePair("memory, dynamodb", MemoryObjectStore::new, () -> FakeDynamoDb.open(options), true);
     }
 
     @Nested
