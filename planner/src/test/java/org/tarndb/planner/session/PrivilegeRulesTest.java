@@ -100,6 +100,7 @@ class PrivilegeRulesTest {
             CREATE OR REPLACE VIEW v AS SELECT 1 AS id
             CREATE SEQUENCE n
             CREATE TYPE n AS ENUM ()
+            CREATE DOMAIN n AS int
             CREATE SCHEMA n
             CREATE INDEX ON t (id) ONLINE
             ALTER TABLE t ADD n int
@@ -109,6 +110,7 @@ class PrivilegeRulesTest {
             ALTER INDEX t_pkey RENAME TO n
             ALTER SCHEMA public RENAME TO n
             ALTER SEQUENCE s RESTART
+            ALTER DOMAIN d SET NOT NULL
             ALTER TYPE e ADD VALUE 'b'
             ALTER TYPE e RENAME VALUE 'a' TO 'b'
             ALTER INDEX i CANCEL BUILD
@@ -157,7 +159,7 @@ class PrivilegeRulesTest {
         run(admin, """
                 CREATE USER eve; CREATE ROLE other; CREATE SEQUENCE s; CREATE TYPE e AS ENUM ('a');
                 CREATE TABLE t (id int PRIMARY KEY, secret text); INSERT INTO t VALUES (1, 'x');
-                CREATE UNIQUE INDEX i ON t (secret); CREATE VIEW v AS SELECT id FROM t""");
+                CREATE UNIQUE INDEX i ON t (secret); CREATE DOMAIN d AS int; CREATE VIEW v AS SELECT id FROM t""");
         eve.logIn("eve");
     }
 

@@ -24,7 +24,7 @@ public record DomainDef(
     /** The condition of a NOT NULL constraint, which no CHECK constraint can have. */
     public static final StoredSql NOT_NULL = new StoredSql("NOT NULL VALUE");
 
-    /** A domain, or an array of it, as the declared type of a column or cast. */
+    /** The declared type of a column or cast: a domain, or an array with domain elements. */
     public record Use(
             @Stored(1) DomainDef definition, @Stored(2) boolean array) {
         public long oid() {
