@@ -39,7 +39,8 @@ class RandomDdlTest {
     /**
      * Statements with placeholders: {@code $n} is a new name, and {@code $s} a schema. The others choose an existing
      * table, relation, view, sequence, enum, domain, type or index. {@code $c} and {@code $k} are a column and a constraint of the
-     * latest table or relation.
+     * latest table or relation. A primary key gets a new column, because a foreign key prefers it to an older
+     * unique key on the same columns, unlike in PostgreSQL.
      */
     private static final List<String> TEMPLATES = """
             CREATE SCHEMA $n
@@ -67,7 +68,7 @@ class RandomDdlTest {
             ALTER TABLE $t ADD CONSTRAINT $n CHECK ($c IS NOT NULL OR $c IS NULL)
             ALTER TABLE $t ADD CONSTRAINT $n CHECK (1 > 0) NOT VALID
             ALTER TABLE $t ADD CONSTRAINT $n UNIQUE ($c)
-            ALTER TABLE $t ADD CONSTRAINT $n PRIMARY KEY ($c)
+            ALTER TABLE $t ADD $n int PRIMARY KEY
             ALTER TABLE $t ADD CONSTRAINT $n FOREIGN KEY ($c) REFERENCES $t ($c)
             ALTER TABLE $t ADD CONSTRAINT $n FOREIGN KEY ($c) REFERENCES $t
             ALTER TABLE $t ALTER $c DROP DEFAULT

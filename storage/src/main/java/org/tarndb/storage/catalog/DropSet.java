@@ -124,7 +124,11 @@ public final class DropSet {
                 address.kind().label() + " "
                         + new ObjectName(catalog.containerOf(address).name().schema(), Objects.requireNonNull(name));
             case COLUMN -> "column " + name + " of " + describe(ObjectAddress.of(catalog.containerOf(address)));
-            case CONSTRAINT -> "constraint " + name + " on " + describe(ObjectAddress.of(catalog.containerOf(address)));
+            case CONSTRAINT ->
+                "constraint " + name
+                        + (catalog.table(address.id()) == null
+                                ? ""
+                                : " on " + describe(ObjectAddress.table(address.id())));
             case DEFAULT -> "default value for " + describe(address.as(ObjectKind.COLUMN));
             case PUBLISHED_TABLE ->
                 "publication of " + describe(ObjectAddress.table(address.part())) + " in publication " + address.name();
