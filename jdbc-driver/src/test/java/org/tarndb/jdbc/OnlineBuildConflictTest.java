@@ -35,7 +35,7 @@ class OnlineBuildConflictTest {
     }
 
     @Test
-    void rollsBackWhenPlanningDetectsConflict(@TempDir Path directory) throws SQLException {
+    void rejectsOnlineBuildDuringUncommittedDropColumn(@TempDir Path directory) throws SQLException {
         try (Connection first = DriverManager.getConnection("jdbc:tarn:" + directory);
                 Connection second = DriverManager.getConnection("jdbc:tarn:" + directory);
                 Statement dropper = first.createStatement();
@@ -43,11 +43,12 @@ class OnlineBuildConflictTest {
             dropper.execute("CREATE TABLE t (id int PRIMARY KEY, v int)");
             dropper.execute("BEGIN");
             dropper.execute("ALTER TABLE t DROP COLUMN v");
-            builder.execute("CREATE INDEX CONCURRENTLY i ON t (v)");
 
-            assertThrows(SQLException.class, () -> dropper.execute("COMMIT"));
-            dropper.execute("ROLLBACK");
-            assertEquals(1, dropper.executeUpdate("INSERT INTO t VALUES (1, 2)"));
+            SQLException error =
+                    assertThrows(SQLException.class, () -> builder.execute("CREATE INDEX CONCURRENTLY i ON t (v)"));
+            assertEquals("55006", error.getSQLState());
+            dropper.execute("COMMIT");
+            assertEquals(1, dropper.executeUpdate("INSERT INTO t VALUES (1)"));
         }
     }
 }
