@@ -234,6 +234,10 @@ public final class RunningStatement {
                 : error.withHint("Retry the statement.");
     }
 
+    private boolean canRestartCheaply() {
+        return transaction.canRestartCheaply() && transaction.sideEffects() == sideEffectsAtStart;
+    }
+
     /** Returns whether the transaction has escalated to a lock that excludes the table's other writers. */
     public boolean isOnlyWriter(TableDef table) {
         return transaction.escalation().covers(table, LockMode.SHARE);
@@ -287,7 +291,7 @@ public final class RunningStatement {
     public boolean lockRow(TableDef table, LockKey row, LockMode mode, LockWait wait) {
         if (wait.rule() != LockWait.Rule.DEFAULT
                 || transaction.owner().heldCount() != lockCountOfTargets
-                || !transaction.canRestartCheaply()) {
+                || !canRestartCheaply()) {
             return lockKey(table, row, mode, wait);
         }
         if (lock(row, mode, LockWait.SKIP_LOCKED)) {
@@ -337,7 +341,7 @@ public final class RunningStatement {
         boolean brief = wait.rule() == LockWait.Rule.DEFAULT
                 && briefNanos > 0
                 && briefNanos < transaction.lockTimeoutNanos()
-                && transaction.canRestartCheaply();
+                && canRestartCheaply();
         try {
             if (!await(key, mode, brief ? LockWait.atMost(briefNanos) : wait, cancellation)) {
                 return false;
