@@ -229,3 +229,79 @@ a: COMMIT
 --> b: 1
 a: TABLE bee
 --> a: [[null, 3]]
+
+-- A writing statement waits for the tables that it only reads, and then sees the lock holder's rows.
+a: CREATE TABLE price (id int PRIMARY KEY, n int); CREATE TABLE bill (id int PRIMARY KEY, n int)
+a: CREATE VIEW cheap AS SELECT * FROM price; INSERT INTO price VALUES (1, 1); INSERT INTO bill VALUES (1, 0), (2, 0), (3, 0), (4, 0)
+--> a: 4
+a: BEGIN; LOCK price; UPDATE price SET n = 7
+--> a: 1
+b: INSERT INTO bill SELECT 5, n FROM price RETURNING n
+--> b waits
+c: UPDATE bill SET n = (SELECT n FROM cheap) WHERE id = 1 RETURNING n
+--> c waits
+d: DELETE FROM bill USING price WHERE bill.id = 2 AND price.n = 1
+--> d waits
+e: MERGE INTO bill USING price ON bill.id = 3 * price.id WHEN MATCHED THEN UPDATE SET n = price.n
+--> e waits
+f: CREATE TABLE old_price AS SELECT * FROM price
+--> f waits
+g: SELECT price.n FROM bill, price WHERE bill.id = 4 FOR UPDATE OF bill
+--> g waits
+h: WITH p AS (SELECT n FROM price), i AS (INSERT INTO bill SELECT 6, n FROM p RETURNING n) SELECT * FROM i
+--> h waits
+a: COMMIT
+--> b: [[7]]
+--> c: [[7]]
+--> d: 0
+--> e: 1
+--> f: 1
+--> g: [[7]]
+--> h: [[7]]
+a: SELECT * FROM bill UNION ALL TABLE old_price ORDER BY 1, 2
+--> a: [[1, 7], [1, 7], [2, 0], [3, 7], [4, 0], [5, 7], [6, 7]]
+
+-- A source that is replaced during the wait is found by its name.
+a: CREATE TABLE price (n int); CREATE TABLE bill (n int); INSERT INTO price VALUES (1)
+--> a: 1
+a: BEGIN; ALTER TABLE price RENAME TO old_price; CREATE TABLE price AS SELECT 2 AS n
+--> a: 1
+b: INSERT INTO bill TABLE price RETURNING n
+--> b waits
+a: COMMIT
+--> b: [[2]]
+a: BEGIN; TRUNCATE price
+b: INSERT INTO bill TABLE price RETURNING n
+--> b waits
+a: COMMIT
+--> b: []
+a: CREATE VIEW rate AS SELECT 3 AS n
+a: BEGIN; CREATE OR REPLACE VIEW rate AS SELECT 4 AS n
+b: INSERT INTO bill TABLE rate RETURNING n
+--> b waits
+a: COMMIT
+--> b: [[4]]
+a: BEGIN; DROP TABLE price
+b: INSERT INTO bill TABLE price
+--> b waits
+a: COMMIT
+--> b: error 42P01
+
+-- The lock on a source lasts until the transaction ends. It conflicts only with ACCESS EXCLUSIVE.
+a: CREATE TABLE price (n int); CREATE TABLE bill (n int); INSERT INTO price VALUES (1)
+--> a: 1
+a: BEGIN; LOCK price IN EXCLUSIVE MODE; UPDATE price SET n = 2
+--> a: 1
+b: BEGIN; SAVEPOINT s; INSERT INTO bill TABLE price RETURNING n
+--> b: [[1]]
+a: COMMIT
+a: ALTER TABLE price ADD m int
+--> a waits
+b: ROLLBACK TO s
+--> a: 0
+b: INSERT INTO bill SELECT n FROM price
+--> b: 1
+a: DROP TABLE price
+--> a waits
+b: COMMIT
+--> a: 0

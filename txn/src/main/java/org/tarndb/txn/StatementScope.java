@@ -3,6 +3,7 @@ package org.tarndb.txn;
 import java.util.Optional;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
@@ -51,18 +52,28 @@ public final class StatementScope {
      */
     public void lockTarget(TableDef table, SearchPath path) {
         statement.lockForWriting(table);
+        requireNotHidden(table, path);
+    }
+
+    /** Locks a table or view that the statement only reads, under the conditions of {@link #lockTarget}. */
+    public void lockSource(SchemaObject relation, SearchPath path) {
+        statement.lockForReading(relation);
+        requireNotHidden(relation, path);
+    }
+
+    private void requireNotHidden(SchemaObject relation, SearchPath path) {
         Catalog newer = statement.concurrentCatalog();
-        if (newer != null && isFoundIn(view.catalog(), table, path) && !isFoundIn(newer, table, path)) {
-            throw statement.concurrentAlteration(table);
+        if (newer != null && isFoundIn(view.catalog(), relation, path) && !isFoundIn(newer, relation, path)) {
+            throw statement.concurrentAlteration(relation);
         }
     }
 
-    private static boolean isFoundIn(Catalog catalog, TableDef table, SearchPath path) {
+    private static boolean isFoundIn(Catalog catalog, SchemaObject relation, SearchPath path) {
         return path.lookupOrder(catalog).stream()
-                .map(schema -> new ObjectName(schema, table.name().name()))
+                .map(schema -> new ObjectName(schema, relation.name().name()))
                 .filter(name -> catalog.object(name) != null)
                 .findFirst()
-                .equals(Optional.of(table.name()));
+                .equals(Optional.of(relation.name()));
     }
 
     /** Returns the DDL operations. */

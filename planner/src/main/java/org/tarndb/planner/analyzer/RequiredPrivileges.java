@@ -3,6 +3,8 @@ package org.tarndb.planner.analyzer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 
@@ -29,6 +31,15 @@ public record RequiredPrivileges(List<Requirement> requirements) {
                 throw Authorizer.denied(required.object);
             }
         }
+    }
+
+    /** Returns the tables and views that the plan names, except those that it reads from another version's catalog. */
+    public List<SchemaObject> relationsIn(Catalog catalog) {
+        return requirements.stream()
+                .map(Requirement::object)
+                .filter(object -> object.kind() == ObjectKind.TABLE || object.kind() == ObjectKind.VIEW)
+                .filter(object -> catalog.object(object.id()) == object)
+                .toList();
     }
 
     /** Returns whether the plan reads a view, whose owner may have fewer privileges than an administrator. */

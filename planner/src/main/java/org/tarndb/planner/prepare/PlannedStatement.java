@@ -22,6 +22,7 @@ import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
@@ -32,6 +33,7 @@ import org.tarndb.txn.view.ReadView;
  *
  * @param catalog the catalog that the plan is bound to, compared by identity
  * @param targets the tables in which the plan writes or locks rows
+ * @param sources the other tables and views that the plan names
  * @param sizes the table sizes at planning time. Applications often prepare statements before loading their tables, and
  *     a plan chosen for empty tables can be very slow for full ones.
  * @param asOfNodes the AS OF nodes, each bound to the catalog of a historical version
@@ -43,6 +45,7 @@ public record PlannedStatement(
         StatementPlan plan,
         Map<Integer, SqlType> parameterTargets,
         List<TableDef> targets,
+        List<SchemaObject> sources,
         List<TableSize> sizes,
         List<AsOf> asOfNodes,
         RequiredPrivileges privileges,
@@ -64,6 +67,7 @@ public record PlannedStatement(
                 plan,
                 Map.copyOf(parameterTargets),
                 new ArrayList<>(1),
+                new ArrayList<>(privileges.relationsIn(view.catalog())),
                 new ArrayList<>(1),
                 new ArrayList<>(0),
                 privileges,
@@ -73,6 +77,7 @@ public record PlannedStatement(
             planned.targets.add(dml.table());
         }
         planned.collectAssumptions(plan.operators(), view);
+        planned.sources.removeAll(planned.targets);
         return planned;
     }
 

@@ -24,6 +24,7 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -486,7 +487,7 @@ final class StatementExecutor {
         }
     }
 
-    /** Returns a writing statement's plan after locking its target tables, which may restart it (rule S3). */
+    /** Returns a writing statement's plan after locking its tables, which may restart it (rule S3). */
     StatementPlan lockedPlan(DefaultPreparedSql prepared, StatementScope scope, StatementContext context) {
         StatementPlan plan;
         try {
@@ -501,6 +502,10 @@ final class StatementExecutor {
         List<TableDef> targets = prepared.planned().targets();
         for (int i = 0; i < targets.size(); i++) {
             scope.lockTarget(targets.get(i), session.searchPath());
+        }
+        List<SchemaObject> sources = prepared.planned().sources();
+        for (int i = 0; i < sources.size(); i++) {
+            scope.lockSource(sources.get(i), session.searchPath());
         }
         context.setView(scope.view());
         return plan;

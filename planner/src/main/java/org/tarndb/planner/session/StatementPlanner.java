@@ -88,11 +88,12 @@ record StatementPlanner(
         QueryPlanners planners = session.engine().planners();
         SearchPath path = parsed.path();
         List<@Nullable SqlType> types = parsed.parameterTypes();
-        return new CreateTableAsPlan(node, source.parameterTypes(), (current, running) -> {
+        return new CreateTableAsPlan(node, source.parameterTypes(), (scope, running) -> {
             PrivilegeCollector needed = new PrivilegeCollector();
             StatementPlan plan =
-                    QueryPlanners.planQuery(node.query(), planners.create(path, current, types, running, needed));
+                    QueryPlanners.planQuery(node.query(), planners.create(path, scope.view(), types, running, needed));
             needed.result().check(running.session().services().authorizer());
+            needed.result().relationsIn(scope.view().catalog()).forEach(relation -> scope.lockSource(relation, path));
             return (QueryPlan) plan;
         });
     }

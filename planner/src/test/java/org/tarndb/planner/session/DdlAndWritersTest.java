@@ -148,6 +148,16 @@ class DdlAndWritersTest {
     }
 
     @Test
+    void writeFailsIfItsSourceWasReplacedAfterTheReadSnapshot() {
+        migration.run("CREATE TABLE u AS SELECT 1 AS n");
+        first.run("BEGIN ISOLATION LEVEL REPEATABLE READ");
+        first.run("SELECT 1");
+        migration.run("DROP TABLE u");
+        migration.run("CREATE TABLE u AS SELECT 2 AS n");
+        first.fails(ErrorCode.SCHEMA_CHANGED, "INSERT INTO t (n) TABLE u");
+    }
+
+    @Test
     void cycleThroughWaitingDdlIsNoDeadlock() {
         migration.run("CREATE TABLE u AS SELECT 1 AS n");
         first.run("BEGIN");

@@ -121,7 +121,7 @@ class MigrationModelTest {
             this.seed = seed;
             this.faults = faults;
             this.random = new Random(new Random(seed).nextLong());
-            this.workload = new MigrationWorkload(random, !faults || random.nextBoolean());
+            this.workload = new MigrationWorkload(random, !faults || random.nextBoolean(), seed % 3 == 0);
         }
 
         String outcomes() {

@@ -98,9 +98,12 @@ final class MigrationWorkload {
     final List<Program> programs = new ArrayList<>();
     private final Random random;
     private final boolean readCommitted;
+    private final boolean copies;
     private int lastValue = 2;
 
-    MigrationWorkload(Random random, boolean readCommitted) {
+    /** @param copies whether writers also copy rows between the tables */
+    MigrationWorkload(Random random, boolean readCommitted, boolean copies) {
+        this.copies = copies;
         this.random = random;
         this.readCommitted = readCommitted;
         List<Unit> migrations = new ArrayList<>();
@@ -144,15 +147,20 @@ final class MigrationWorkload {
 
     private String write(int owner) {
         int value = ++lastValue;
-        return pick(
-                        "INSERT INTO $t (id, a) VALUES ($new, 'v$value')",
-                        "INSERT INTO $t (id, b) VALUES ($new, 'v$value')",
-                        "INSERT INTO $t (id, c) VALUES ($new, 'v$value')",
-                        "INSERT INTO $t (id, a) VALUES ($old, 'v$value') ON CONFLICT (id) DO UPDATE SET a = excluded.a",
-                        "UPDATE $t SET a = 'v$value' WHERE id = $old",
-                        "UPDATE $t SET n = n + $value WHERE id % 10 = $owner",
-                        "UPDATE $t SET id = $new WHERE id = $old",
-                        "DELETE FROM $t WHERE id = $old")
+        // A read snapshot does not show a migration's changes to the source, on PostgreSQL either.
+        boolean copiesRow = copies && readCommitted && random.nextBoolean();
+        String copy = "INSERT INTO $t (id, a, n) SELECT $new, a, n FROM $source WHERE id = $old";
+        return (copiesRow
+                        ? copy.replace("$source", pick("t", "u"))
+                        : pick(
+                                "INSERT INTO $t (id, a) VALUES ($new, 'v$value')",
+                                "INSERT INTO $t (id, b) VALUES ($new, 'v$value')",
+                                "INSERT INTO $t (id, c) VALUES ($new, 'v$value')",
+                                "INSERT INTO $t (id, a) VALUES ($old, 'v$value') ON CONFLICT (id) DO UPDATE SET a = excluded.a",
+                                "UPDATE $t SET a = 'v$value' WHERE id = $old",
+                                "UPDATE $t SET n = n + $value WHERE id % 10 = $owner",
+                                "UPDATE $t SET id = $new WHERE id = $old",
+                                "DELETE FROM $t WHERE id = $old"))
                 .replace("$t", pick("t", "t", "u"))
                 .replace("$new", value + "" + owner)
                 .replace("$old", pick("1", "2") + owner)

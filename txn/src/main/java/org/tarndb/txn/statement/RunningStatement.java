@@ -169,8 +169,26 @@ public final class RunningStatement {
 
     /** Locks a table for row changes. Returns false if the read version lacks a commit that excluded its writers. */
     public boolean lockForWriting(long tableId) {
+        return lockBeforeReading(tableId, LockMode.ROW_EXCLUSIVE);
+    }
+
+    /** Locks a table or view that the statement only reads. Restarts or fails like {@link #lockForWriting(TableDef)}. */
+    public void lockForReading(SchemaObject planned) {
+        boolean isCurrent = lockBeforeReading(planned.id(), LockMode.ACCESS_SHARE);
+        SchemaObject current = catalog().object(planned.id());
+        if (current instanceof TableDef table
+                ? !table.hasSameDefinition((TableDef) planned)
+                : !planned.equals(current)) {
+            throw concurrentAlteration(planned);
+        }
+        if (!isCurrent && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+            throw StatementRestart.INSTANCE;
+        }
+    }
+
+    private boolean lockBeforeReading(long tableId, LockMode mode) {
         int lockCount = transaction.owner().heldCount();
-        lock(LockKey.table(tableId), LockMode.ROW_EXCLUSIVE);
+        lock(LockKey.table(tableId), mode);
         lockCountOfTargets =
                 transaction.hasStatementLocks() ? transaction.owner().heldCount() : -1;
         if (transaction.owner().heldCount() == lockCount) {

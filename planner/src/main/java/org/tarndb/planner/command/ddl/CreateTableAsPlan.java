@@ -18,7 +18,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.view.ReadView;
 
 /**
  * The plan for CREATE TABLE AS. It creates a table with the query's columns and, unless WITH NO DATA is specified,
@@ -30,10 +29,10 @@ public final class CreateTableAsPlan implements CommandPlan {
     private final List<SqlType> parameterTypes;
     private final SourcePlanner planner;
 
-    /** A callback that plans the source query against the catalog that is current at execution time. */
+    /** A callback that plans the source query against the current catalog and locks its tables. */
     @FunctionalInterface
     public interface SourcePlanner {
-        QueryPlan plan(ReadView view, StatementContext context);
+        QueryPlan plan(StatementScope scope, StatementContext context);
     }
 
     /**
@@ -71,7 +70,7 @@ public final class CreateTableAsPlan implements CommandPlan {
     private long create(ObjectName name, DdlContext ddl) {
         StatementScope scope = ddl.scope();
         StatementContext context = ddl.session().context();
-        QueryPlan query = planner.plan(scope.view(), context);
+        QueryPlan query = planner.plan(scope, context);
         String primaryKeyName = new ConstraintNames(name, scope.view().catalog()).generate(List.of(), "pkey");
         TableDef table = scope.schema()
                 .createTable(new TableSpec(

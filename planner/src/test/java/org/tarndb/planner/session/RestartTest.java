@@ -1,0 +1,88 @@
+package org.tarndb.planner.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.lang.ref.Reference;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.txn.DatabaseOptions;
+
+/** Tests that a waiting statement restarts only if that repeats no side effect. */
+class RestartTest {
+    private final DeterministicScheduler scheduler = new DeterministicScheduler(1);
+    private final InMemoryDatabase db = new InMemoryDatabase(
+            InMemoryDatabase.env(scheduler),
+            DatabaseOptions.defaults()
+                    .withStorage(new StorageOptions(TableEngine.LSM, 1 << 20, 0))
+                    .withMemoryLimitBytes(2 << 20));
+    private final Client holder = db.connect();
+
+    @BeforeEach
+    void createTable() {
+        holder.run("CREATE SEQUENCE s START 10");
+        holder.run("CREATE TABLE t (id int PRIMARY KEY, n int)");
+        holder.run("INSERT INTO t SELECT i, 0 FROM generate_series(1, 6000) i");
+        holder.run("BEGIN");
+    }
+
+    @AfterEach
+    void close() {
+        db.close();
+        scheduler.close();
+    }
+
+    private Call<String> startBlocked(String name, String sql) {
+        Call<String> call = scheduler.actor(name).call(() -> db.connect().outcome(sql));
+        assertTrue(call.isBlocked(), sql);
+        return call;
+    }
+
+    private String commitAndReadState() {
+        holder.run("COMMIT");
+        scheduler.runUntilIdle();
+        return holder.outcome("SELECT sum(n), nextval('s') FROM t");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    10           | 6000        | [[6009, 10]]
+                    nextval('s') | error 40P01 | [[0, 11]]
+                    """)
+    void yieldsItsLocksToAnEscalation(String factor, String largeOutcome, String state) {
+        holder.run("SELECT * FROM t WHERE id = 2 FOR UPDATE");
+        Call<String> large = startBlocked("large", "UPDATE t SET n = n + 1");
+        Call<String> small = startBlocked("small", "UPDATE t SET n = n * " + factor + " WHERE id = 1");
+        assertEquals(List.of(state, largeOutcome, "1"), List.of(commitAndReadState(), large.result(), small.result()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    10           | 1           | [[11, 10]]
+                    nextval('s') | error 53200 | [[1, 11]]
+                    """)
+    void findsMovedRowAfterKeyMovesWereReclaimed(String increment, String outcome, String state) throws Exception {
+        holder.run("UPDATE t SET id = -1, n = 1 WHERE id = 1");
+        Call<String> update = startBlocked("update", "UPDATE t SET n = n + " + increment + " WHERE abs(id) = 1");
+        clearSoftReference("runtime", "context", "keyMoves", "start");
+        assertEquals(List.of(state, outcome), List.of(commitAndReadState(), update.result()));
+    }
+
+    /** Acts as the garbage collector, which a test could otherwise provoke only by filling the heap. */
+    private void clearSoftReference(String... fields) throws Exception {
+        Object value = db.database();
+        for (String field : fields) {
+            value = ReflectionSupport.tryToReadFieldValue(value.getClass().getDeclaredField(field), value)
+                    .get();
+        }
+        ((Reference<?>) value).clear();
+    }
+}
