@@ -31,7 +31,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /** Tests transaction status and the monitoring views through JDBC. */
 class TransactionStatusTest {
@@ -89,7 +89,7 @@ class TransactionStatusTest {
         ControlledJournal journal = new ControlledJournal();
         journal.setAutomatic(true);
         SqlEngine engine = new SqlEngine(
-                Database.withJournal("test", Env.system(), DatabaseOptions.defaults(), BuildOptions.DEFAULT, journal),
+                Database.withJournal("test", Env.system(), DatabaseOptions.defaults(), JobOptions.DEFAULT, journal),
                 () -> {});
         try (Database database = engine.database();
                 Connection writer = connect(engine);
@@ -150,7 +150,7 @@ class TransactionStatusTest {
         ControlledJournal journal = new ControlledJournal();
         CountDownLatch appended = new CountDownLatch(1);
         Database database =
-                Database.withJournal("test", Env.system(), DatabaseOptions.defaults(), BuildOptions.DEFAULT, journal);
+                Database.withJournal("test", Env.system(), DatabaseOptions.defaults(), JobOptions.DEFAULT, journal);
         SqlEngine engine = new SqlEngine(database, () -> {});
         try (Connection connection = connect(engine)) {
             connection.setAutoCommit(false);

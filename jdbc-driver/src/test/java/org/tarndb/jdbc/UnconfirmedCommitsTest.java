@@ -23,7 +23,7 @@ import org.tarndb.planner.session.DatabaseRegistry;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.txn.Database;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /** Tests {@code setval}, explicit locks and forks while the journal holds back a commit. */
 @Timeout(60)
@@ -37,7 +37,7 @@ class UnconfirmedCommitsTest {
         DatabaseRegistry.registerInMemory(
                 name,
                 (address, options) ->
-                        Database.withJournal(address, Env.system(), options, BuildOptions.DEFAULT, journal));
+                        Database.withJournal(address, Env.system(), options, JobOptions.DEFAULT, journal));
         first = DriverManager.getConnection("jdbc:tarn:mem:" + name);
         second = DriverManager.getConnection("jdbc:tarn:mem:" + name);
         journal.setAutomatic(true);

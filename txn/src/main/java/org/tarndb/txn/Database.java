@@ -29,8 +29,8 @@ import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.history.VersionHistory;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.IndexBuilds;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.Jobs;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
@@ -62,7 +62,7 @@ public final class Database implements AutoCloseable {
 
     /** Creates an empty in-memory database. */
     public static Database openInMemory(String name, Env env, DatabaseOptions options) {
-        return withJournal(name, env, options, BuildOptions.DEFAULT, null);
+        return withJournal(name, env, options, JobOptions.DEFAULT, null);
     }
 
     /**
@@ -71,7 +71,7 @@ public final class Database implements AutoCloseable {
      * @param journal a journal that has not been started, or null
      */
     public static Database withJournal(
-            String name, Env env, DatabaseOptions options, BuildOptions buildOptions, @Nullable Journal journal) {
+            String name, Env env, DatabaseOptions options, JobOptions buildOptions, @Nullable Journal journal) {
         return new Database(
                 DatabaseRuntime.startInMemory(name, env, options, buildOptions, journal, DatabaseVersion.empty()));
     }
@@ -92,7 +92,7 @@ public final class Database implements AutoCloseable {
             version = version.withCatalog(version.catalog().withoutPublication(publication.name()));
         }
         return new Database(DatabaseRuntime.startInMemory(
-                name, env(), options, BuildOptions.DEFAULT, null, version.withBuildsRestarted()));
+                name, env(), options, JobOptions.DEFAULT, null, version.withBuildsRestarted()));
     }
 
     /**
@@ -101,10 +101,10 @@ public final class Database implements AutoCloseable {
      * @throws TarnException DATABASE_IN_USE, CANNOT_CONNECT, FILE_FORMAT_UNKNOWN, FILE_CORRUPTED or IO_ERROR
      */
     public static Database open(Path directory, Env env, DatabaseOptions options) {
-        return open(directory, env, options, BuildOptions.DEFAULT);
+        return open(directory, env, options, JobOptions.DEFAULT);
     }
 
-    static Database open(Path directory, Env env, DatabaseOptions options, BuildOptions buildOptions) {
+    static Database open(Path directory, Env env, DatabaseOptions options, JobOptions buildOptions) {
         return open(directory, env, options, buildOptions, null);
     }
 
@@ -114,11 +114,11 @@ public final class Database implements AutoCloseable {
      * @throws TarnException CLUSTER_MISMATCH, INVALID_PROPERTY, or an error of {@link #open(Path, Env, DatabaseOptions)}
      */
     public static Database openReplicated(Path directory, DatabaseOptions options, ClusterOptions cluster) {
-        return open(directory, Env.system(), options, BuildOptions.DEFAULT, ReplicatedLog.create(directory, cluster));
+        return open(directory, Env.system(), options, JobOptions.DEFAULT, ReplicatedLog.create(directory, cluster));
     }
 
     static Database open(
-            Path directory, Env env, DatabaseOptions options, BuildOptions buildOptions, @Nullable ReplicatedLog log) {
+            Path directory, Env env, DatabaseOptions options, JobOptions buildOptions, @Nullable ReplicatedLog log) {
         int members = log == null ? 0 : log.storedMemberCount();
         RecoveredDatabase recovered = members == 0
                 ? RecoveredDatabase.open(env, directory, options.storage())
@@ -306,7 +306,7 @@ public final class Database implements AutoCloseable {
     }
 
     /** Returns the manager of online index builds. */
-    public IndexBuilds builds() {
+    public Jobs jobs() {
         return runtime.builds;
     }
 

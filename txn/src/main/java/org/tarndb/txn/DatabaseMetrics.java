@@ -3,7 +3,7 @@ package org.tarndb.txn;
 import java.util.stream.Stream;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.metrics.Metrics;
-import org.tarndb.txn.indexbuild.BuildStatus;
+import org.tarndb.txn.job.JobStatus;
 
 /** The definitions of the transaction layer's metrics. */
 final class DatabaseMetrics {
@@ -62,7 +62,7 @@ final class DatabaseMetrics {
         metrics.gauge("journal.size", Metrics.BYTES, "Size of the journal files", journal::sizeBytes);
     }
 
-    private static Stream<BuildStatus> runningBuilds(DatabaseRuntime runtime) {
+    private static Stream<JobStatus> runningBuilds(DatabaseRuntime runtime) {
         return runtime.builds.statuses().stream().filter(build -> !build.isEnded());
     }
 }

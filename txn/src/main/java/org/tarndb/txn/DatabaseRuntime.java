@@ -31,10 +31,10 @@ import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
-import org.tarndb.txn.indexbuild.BuildContext;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.IndexBuilds;
-import org.tarndb.txn.indexbuild.RunningBuilds;
+import org.tarndb.txn.job.JobContext;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.Jobs;
+import org.tarndb.txn.job.RunningJobs;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.recovery.Checkpointer;
@@ -62,7 +62,7 @@ final class DatabaseRuntime {
     final VersionHistory history;
     final CommitPipeline pipeline;
     final TransactionContext context;
-    final IndexBuilds builds;
+    final Jobs builds;
     final PublicationService publications;
 
     final @Nullable Journal journal;
@@ -86,7 +86,7 @@ final class DatabaseRuntime {
             String name,
             Env env,
             DatabaseOptions options,
-            BuildOptions buildOptions,
+            JobOptions buildOptions,
             @Nullable Journal journal,
             @Nullable RecoveredDatabase stored,
             DatabaseVersion template,
@@ -115,7 +115,7 @@ final class DatabaseRuntime {
                 ? stored.maintenance()
                 : stores.hasDirectory() ? new StoreMaintenance(stores, null) : null;
         stores.addRoots(history::stores);
-        RunningBuilds running = new RunningBuilds(version);
+        RunningJobs running = new RunningJobs(version);
         this.archiver = stored == null ? null : new Archiver(env, stored, log != null, externalAccess, this::ownerId);
         this.publications = log != null
                 ? new LeaderPublications(id -> attachPublications(id, tipCsn()))
@@ -165,8 +165,8 @@ final class DatabaseRuntime {
                 history,
                 scheduler,
                 checkpointer == null ? null : checkpointer.throttle());
-        this.builds = new IndexBuilds(
-                new BuildContext(pipeline, env, buildOptions, sorts, checkpointer, peers),
+        this.builds = new Jobs(
+                new JobContext(pipeline, env, buildOptions, sorts, checkpointer, peers),
                 locks,
                 context::nextObjectId,
                 running);
@@ -221,7 +221,7 @@ final class DatabaseRuntime {
             String name,
             Env env,
             DatabaseOptions options,
-            BuildOptions buildOptions,
+            JobOptions buildOptions,
             @Nullable Journal journal,
             DatabaseVersion template) {
         return new DatabaseRuntime(name, env, options, buildOptions, journal, null, template, 1);
@@ -232,7 +232,7 @@ final class DatabaseRuntime {
      * and resumes background work. On success the runtime owns the directory lock.
      */
     static DatabaseRuntime startWriter(
-            RecoveredDatabase stored, Env env, DatabaseOptions options, BuildOptions buildOptions) {
+            RecoveredDatabase stored, Env env, DatabaseOptions options, JobOptions buildOptions) {
         DatabaseFiles files = stored.files();
         Recovery.RecoveredState recovered = stored.recovered();
         LogPosition position = recovered.state().position();
@@ -264,7 +264,7 @@ final class DatabaseRuntime {
 
     /** Starts a recovered database as a follower. On success the runtime owns the log and the directory lock. */
     static DatabaseRuntime startReplica(
-            RecoveredDatabase stored, Env env, DatabaseOptions options, BuildOptions buildOptions, ReplicatedLog log) {
+            RecoveredDatabase stored, Env env, DatabaseOptions options, JobOptions buildOptions, ReplicatedLog log) {
         stored.checkpoints().removeLeftovers();
         DatabaseRuntime runtime = new DatabaseRuntime(
                 stored.files().directory().toString(),

@@ -23,7 +23,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.TableAlteration;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.view.TableView;
 
 /**
@@ -67,7 +67,7 @@ class AlterTableModelTest {
         }
 
         private TestDatabase open() {
-            return TestDatabase.onFiles(1, files, storage.options(), BuildOptions.DEFAULT, name -> false);
+            return TestDatabase.onFiles(1, files, storage.options(), JobOptions.DEFAULT, name -> false);
         }
 
         private void perform(String name, Runnable action) {

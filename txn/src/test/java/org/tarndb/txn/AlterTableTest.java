@@ -27,9 +27,9 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.TableAlteration;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.ManualBuild;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /** Tests {@code ALTER TABLE} with concurrent writers, readers and index builds. */
@@ -46,7 +46,7 @@ class AlterTableTest {
     private static final TableAlteration A_TO_BIGINT =
             new TableAlteration.ChangeType(0, SqlType.BIGINT, ZoneOffset.UTC);
 
-    private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT.withStepRows(2));
+    private final TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT.withStepRows(2));
 
     @AfterEach
     void checkAndClose() {
@@ -264,8 +264,8 @@ class AlterTableTest {
     void buildSurvivesAddedAndDroppedColumns(int stepsBefore) {
         db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30, 4, 40, 5, 50, 6, 60);
-        IndexBuild build = db.startBuild("I", true);
-        ManualBuild steps = new ManualBuild(db, new ObjectName("public", "I"), BuildOptions.DEFAULT.withStepRows(2));
+        Job build = db.startBuild("I", true);
+        ManualBuild steps = new ManualBuild(db, new ObjectName("public", "I"), JobOptions.DEFAULT.withStepRows(2));
         for (int i = 0; i < stepsBefore; i++) {
             steps.step();
             db.scheduler.runUntilIdle();
@@ -346,7 +346,7 @@ class AlterTableTest {
                 ErrorCode.SCHEMA_CHANGED,
                 db.scheduler
                         .actor("register")
-                        .call(() -> db.database.builds().start(before, TestDatabase.indexOnB("J", false))));
+                        .call(() -> db.database.jobs().start(before, TestDatabase.indexOnB("J", false))));
     }
 
     /** Widening needs no row rewrite, but a new index would encode its keys with the old type. */
@@ -365,7 +365,7 @@ class AlterTableTest {
         db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(1, 10);
         Transaction drop = db.begin();
-        List<IndexBuild> builds = new ArrayList<>();
+        List<Job> builds = new ArrayList<>();
         db.run(
                 "drop",
                 () -> drop.execute("ALTER TABLE", Cancellation.never(), statement -> {
@@ -376,7 +376,7 @@ class AlterTableTest {
                                             statement.view().catalog().table(TestDatabase.T)),
                                     DROP_B_CASCADE);
                     return builds.isEmpty()
-                            && builds.add(db.database.builds().start(db.table(), TestDatabase.indexOnB("I", false)));
+                            && builds.add(db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", false)));
                 }));
         commit(drop);
         assertFalse(db.indexExists("I"));
@@ -386,14 +386,14 @@ class AlterTableTest {
     private Call<?> startBuildOnB() {
         return db.scheduler
                 .actor("build")
-                .call(() -> db.database.builds().start(db.table(), TestDatabase.indexOnB("I", false)));
+                .call(() -> db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", false)));
     }
 
     @Test
     void droppingTheColumnCancelsTheBuild() {
         db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30);
-        IndexBuild build = db.startBuild("I", false);
+        Job build = db.startBuild("I", false);
         commitAlteration(DROP_B_CASCADE);
         db.scheduler.background("tarn-build-I").proceed();
         db.scheduler.runUntilIdle();

@@ -31,7 +31,7 @@ import org.tarndb.txn.backup.BackupInfo;
 import org.tarndb.txn.backup.BackupLocation;
 import org.tarndb.txn.backup.RecoveryTarget;
 import org.tarndb.txn.check.DirectoryCheck;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.recovery.RecoveredDatabase;
 import org.tarndb.txn.snapshot.RetentionPolicy;
 
@@ -64,7 +64,7 @@ final class BackupFixture implements AutoCloseable {
         this.files = TestDatabase.withTemporaryDirectory(files);
         this.options = options.withExternalAccess(ALL);
         this.random = new Random(seed);
-        this.db = TestDatabase.onFiles(seed, files, this.options, BuildOptions.DEFAULT, name -> false);
+        this.db = TestDatabase.onFiles(seed, files, this.options, JobOptions.DEFAULT, name -> false);
         this.history = new TreeMap<>(history.headMap(csn(), true));
     }
 

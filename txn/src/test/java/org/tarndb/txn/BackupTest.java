@@ -39,7 +39,7 @@ import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.backup.BackupInfo;
 import org.tarndb.txn.backup.BackupLocation;
 import org.tarndb.txn.backup.RecoveryTarget;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.snapshot.RetentionPolicy;
 
 /** Tests that every restore equals the source at its CSN, or fails with a clear error. */
@@ -556,7 +556,7 @@ class BackupTest {
     /** Each node has its own file system here, so that the test sees what each one archives. */
     @Test
     void everyClusterNodeArchivesCommittedRecords() {
-        try (SimulatedCluster cluster = new SimulatedCluster(LSM.withExternalAccess(ALL), BuildOptions.DEFAULT)) {
+        try (SimulatedCluster cluster = new SimulatedCluster(LSM.withExternalAccess(ALL), JobOptions.DEFAULT)) {
             cluster.write((db, transaction) -> BackupFixture.setArchive(transaction, REPOSITORY.toString()));
             cluster.nodes.forEach(node -> node.db.database.backups().create(LOCATION, null, ALL, Cancellation.never()));
             Map<Long, Object> expected = new TreeMap<>();

@@ -2,25 +2,25 @@ package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.DUPLICATE;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.PREPARED;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.RETRY;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.WAIT;
+import static org.tarndb.txn.job.ManualBuild.Outcome.DUPLICATE;
+import static org.tarndb.txn.job.ManualBuild.Outcome.PREPARED;
+import static org.tarndb.txn.job.ManualBuild.Outcome.RETRY;
+import static org.tarndb.txn.job.ManualBuild.Outcome.WAIT;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.txn.BuildFixture.Writer;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /** Tests that a build step catches up with changes made during its scan. */
 @OnBothEngines
 class BuildCatchUpTest {
     private static final long[] ROWS = {2, 20, 4, 40, 6, 60, 8, 80};
 
-    private static BuildOptions steps(long rows) {
-        return BuildOptions.DEFAULT.withStepRows(rows);
+    private static JobOptions steps(long rows) {
+        return JobOptions.DEFAULT.withStepRows(rows);
     }
 
     /** Inserts, updates and deletes rows across the whole key range. */

@@ -27,45 +27,45 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.BuildSettings;
-import org.tarndb.txn.indexbuild.BuildStatus;
-import org.tarndb.txn.indexbuild.BuildWait;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.JobWait;
+import org.tarndb.txn.job.Job;
 
 /** Tests monitoring and controlling builds: progress, wait reasons, rate limits, pausing and canceling. */
 class BuildControlTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
-    private static final BuildSettings ONE_ROW_PER_SECOND = BuildSettings.DEFAULT.withMaxRowsPerSecond(1);
+    private static final JobSettings ONE_ROW_PER_SECOND = JobSettings.DEFAULT.withMaxRowsPerSecond(1);
     private static final Predicate<String> BUILD_THREADS = name -> name.contains("tarn-build");
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
 
     private TestDatabase open(Predicate<String> held) {
-        return TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, held);
+        return TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, held);
     }
 
-    private static IndexSpec spec(boolean unique, BuildSettings settings) {
+    private static IndexSpec spec(boolean unique, JobSettings settings) {
         return TestDatabase.indexOnB("I", unique).withOptions(settings.toOptions());
     }
 
-    private static IndexBuild start(TestDatabase db, boolean unique, BuildSettings settings) {
-        IndexBuild[] build = new IndexBuild[1];
-        db.run("CREATE INDEX", () -> build[0] = db.database.builds().start(db.table(), spec(unique, settings)));
+    private static Job start(TestDatabase db, boolean unique, JobSettings settings) {
+        Job[] build = new Job[1];
+        db.run("CREATE INDEX", () -> build[0] = db.database.jobs().start(db.table(), spec(unique, settings)));
         return build[0];
     }
 
-    private static void alter(TestDatabase db, IndexBuild build, BuildSettings settings) {
+    private static void alter(TestDatabase db, Job build, JobSettings settings) {
         db.run("ALTER INDEX", () -> build.alter(before -> settings, Cancellation.never()));
     }
 
-    private static void assertWaits(BuildWait.Reason reason, IndexBuild build) {
+    private static void assertWaits(JobWait.Reason reason, Job build) {
         assertEquals(reason, build.status().waitReason(), () -> build.status().toString());
     }
 
-    private static IndexBuild runningBuild(TestDatabase db) {
-        IndexBuild build = db.database.builds().find(BuildFixture.INDEX);
+    private static Job runningBuild(TestDatabase db) {
+        Job build = db.database.jobs().find(BuildFixture.INDEX);
         assertNotNull(build);
         return build;
     }
@@ -78,8 +78,8 @@ class BuildControlTest {
         close.result();
         db.close();
         try (TestDatabase reopened = open(BUILD_THREADS)) {
-            IndexBuild build = runningBuild(reopened);
-            alter(reopened, build, BuildSettings.DEFAULT);
+            Job build = runningBuild(reopened);
+            alter(reopened, build, JobSettings.DEFAULT);
             finish(reopened, build);
             assertEquals(rows, reopened.rows());
             assertEquals(rows.size(), reopened.entries("I").size());
@@ -88,28 +88,28 @@ class BuildControlTest {
         }
     }
 
-    private static void finish(TestDatabase db, IndexBuild build) {
+    private static void finish(TestDatabase db, Job build) {
         db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
         assertEquals(
-                BuildPhase.DONE, build.status().phase(), () -> build.status().toString());
+                JobPhase.DONE, build.status().phase(), () -> build.status().toString());
     }
 
     @Test
     void rateLimitedBuildReportsProgress() {
         TestDatabase db = open(name -> false);
         db.load(1, 10, 2, 20, 3, 30, 4, 40);
-        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
+        Job build = start(db, true, ONE_ROW_PER_SECOND);
         db.scheduler.runUntilIdle();
-        assertWaits(BuildWait.Reason.RATE_LIMIT, build);
+        assertWaits(JobWait.Reason.RATE_LIMIT, build);
         for (int i = 1; i <= 3; i++) {
-            assertEquals(BuildPhase.SCANNING, build.status().phase());
+            assertEquals(JobPhase.SCANNING, build.status().phase());
             assertEquals(i, build.status().rowsDone());
             db.scheduler.advance(SECOND);
             db.scheduler.runUntilIdle();
         }
-        BuildStatus done = build.status();
-        assertEquals(BuildPhase.DONE, done.phase());
+        JobStatus done = build.status();
+        assertEquals(JobPhase.DONE, done.phase());
         assertEquals(4, done.rowsDone());
         assertEquals(done.metrics().started().plusSeconds(3), done.metrics().ended());
         assertNull(done.metrics().estimatedEnd());
@@ -121,7 +121,7 @@ class BuildControlTest {
     void concurrentInsertsDoNotLowerProgress() {
         try (TestDatabase db = open(name -> false)) {
             db.load(1, 10, 2, 20, 3, 30, 4, 40);
-            IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
+            Job build = start(db, true, ONE_ROW_PER_SECOND);
             db.scheduler.runUntilIdle();
             for (long i = 1; i <= 3; i++) {
                 db.load(100 + i, 100 + i);
@@ -130,7 +130,7 @@ class BuildControlTest {
                 db.scheduler.advance(SECOND);
                 db.scheduler.runUntilIdle();
             }
-            assertEquals(BuildPhase.DONE, build.status().phase());
+            assertEquals(JobPhase.DONE, build.status().phase());
             assertEquals(7, build.status().rowsDone());
             assertEquals(7, build.status().rowsTotal());
             db.database.close();
@@ -141,20 +141,20 @@ class BuildControlTest {
     void estimatesEndFromScanRate() {
         TestDatabase db = open(name -> false);
         db.load(1, 10, 2, 20, 3, 30, 4, 40, 5, 50, 6, 60);
-        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
+        Job build = start(db, true, ONE_ROW_PER_SECOND);
         db.scheduler.runUntilIdle();
         for (int i = 0; i < 2; i++) {
             db.scheduler.advance(SECOND);
             db.scheduler.runUntilIdle();
         }
-        BuildStatus.Metrics metrics = build.status().metrics();
+        JobStatus.Metrics metrics = build.status().metrics();
         assertEquals(3, metrics.rowsDone());
         assertEquals(2, metrics.rowsPerSecond(), "three rows in two seconds, rounded");
         assertEquals(db.scheduler.now().plusMillis(1500), metrics.estimatedEnd());
-        alter(db, build, BuildSettings.DEFAULT);
+        alter(db, build, JobSettings.DEFAULT);
         db.scheduler.advance(SECOND);
         db.scheduler.runUntilIdle();
-        assertEquals(BuildPhase.DONE, build.status().phase());
+        assertEquals(JobPhase.DONE, build.status().phase());
         db.database.close();
         db.close();
     }
@@ -163,21 +163,21 @@ class BuildControlTest {
     void pauseStopsScanAndKeepsEntries() {
         TestDatabase db = open(name -> false);
         db.load(1, 10, 2, 20, 3, 30);
-        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
+        Job build = start(db, true, ONE_ROW_PER_SECOND);
         db.scheduler.runUntilIdle();
         alter(db, build, ONE_ROW_PER_SECOND.withPaused(true));
         db.scheduler.runUntilIdle();
-        assertEquals(BuildPhase.PAUSED, build.status().phase());
-        assertWaits(BuildWait.Reason.RESUME, build);
+        assertEquals(JobPhase.PAUSED, build.status().phase());
+        assertWaits(JobWait.Reason.RESUME, build);
         assertEquals(Set.of("(10, 1)"), db.entries("I"), "the scanned row stays indexed");
         db.scheduler.advance(100 * SECOND);
         db.scheduler.runUntilIdle();
         assertEquals(Set.of("(10, 1)"), db.entries("I"));
         db.load(0, 5, 9, 90);
         assertEquals(Set.of("(10, 1)", "(5, 0)"), db.entries("I"), "writers maintain the index up to the cursor");
-        alter(db, build, BuildSettings.DEFAULT);
+        alter(db, build, JobSettings.DEFAULT);
         db.scheduler.runUntilIdle();
-        assertEquals(BuildPhase.DONE, build.status().phase());
+        assertEquals(JobPhase.DONE, build.status().phase());
         assertEquals(5, db.entries("I").size());
         db.checkInvariants();
         db.database.close();
@@ -189,8 +189,8 @@ class BuildControlTest {
     void settingsAndPauseSurviveRestart(boolean crash) {
         TestDatabase db = open(BUILD_THREADS);
         db.load(1, 10, 2, 20);
-        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND.withMemoryBytes(1 << 20));
-        BuildSettings settings = new BuildSettings(7, 2 << 20, true);
+        Job build = start(db, true, ONE_ROW_PER_SECOND.withMemoryBytes(1 << 20));
+        JobSettings settings = new JobSettings(7, 2 << 20, true);
         alter(db, build, settings);
         if (!crash) {
             Call<?> close = db.scheduler.actor("close").submit(db.database::close);
@@ -204,15 +204,15 @@ class BuildControlTest {
         }
         TestDatabase reopened = open(name -> false);
         reopened.scheduler.runUntilIdle();
-        IndexBuild resumed = runningBuild(reopened);
+        Job resumed = runningBuild(reopened);
         assertEquals(settings, resumed.status().settings());
-        assertEquals(BuildPhase.PAUSED, resumed.status().phase());
+        assertEquals(JobPhase.PAUSED, resumed.status().phase());
         assertEquals(Set.of(), reopened.entries("I"));
         alter(reopened, resumed, settings.withPaused(false));
         reopened.scheduler.runUntilIdle();
         reopened.scheduler.advance(SECOND);
         reopened.scheduler.runUntilIdle();
-        assertEquals(BuildPhase.DONE, resumed.status().phase());
+        assertEquals(JobPhase.DONE, resumed.status().phase());
         IndexDef index = reopened.database.confirmed().catalog().index(BuildFixture.INDEX);
         assertTrue(index != null && index.options().isEmpty(), "settings are cleared when the build ends");
         TarnException e =
@@ -233,7 +233,7 @@ class BuildControlTest {
     void closingDoesNotWaitForABuild(Stage stage) {
         TestDatabase db = open(stage == Stage.NOT_STARTED ? BUILD_THREADS : name -> false);
         db.load(1, 10, 2, 20, 3, 30);
-        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
+        Job build = start(db, true, ONE_ROW_PER_SECOND);
         db.scheduler.runUntilIdle();
         if (stage == Stage.PAUSED) {
             alter(db, build, ONE_ROW_PER_SECOND.withPaused(true));
@@ -246,15 +246,15 @@ class BuildControlTest {
 
     @Test
     void statusNamesTransactionWithPendingDuplicate() {
-        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1, 2, 2)) {
+        try (BuildFixture fixture = new BuildFixture(JobOptions.DEFAULT, 1, 1, 2, 2)) {
             Writer writer = fixture.writer().insert(3, 2L);
             fixture.start(true);
             writer.prepare();
             Writer later = fixture.writer().insert(9, 9L).prepare();
             fixture.runBuild();
-            BuildStatus status = fixture.build().status();
-            assertEquals(BuildPhase.WAITING_FOR_DUPLICATE, status.phase());
-            assertEquals(BuildWait.Reason.DUPLICATE, status.waitReason());
+            JobStatus status = fixture.build().status();
+            assertEquals(JobPhase.WAITING_FOR_DUPLICATE, status.phase());
+            assertEquals(JobWait.Reason.DUPLICATE, status.waitReason());
             assertEquals(
                     List.of(writer.transaction.id().toString()),
                     status.blockers(),
@@ -269,13 +269,13 @@ class BuildControlTest {
 
     @Test
     void statusNamesBlockersOfActivation() {
-        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
+        try (BuildFixture fixture = new BuildFixture(JobOptions.DEFAULT, 1, 1)) {
             fixture.start(true);
             Writer writer = fixture.writer().insert(2, 2L).prepare();
             fixture.runBuild();
-            BuildStatus status = fixture.build().status();
-            assertEquals(BuildPhase.ACTIVATING, status.phase());
-            assertEquals(BuildWait.Reason.ACTIVATION, status.waitReason());
+            JobStatus status = fixture.build().status();
+            assertEquals(JobPhase.ACTIVATING, status.phase());
+            assertEquals(JobWait.Reason.ACTIVATION, status.waitReason());
             assertEquals(List.of(writer.transaction.id().toString()), status.blockers());
             writer.confirm();
             status = fixture.build().status();
@@ -289,20 +289,20 @@ class BuildControlTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void registrationCanBeCanceled(boolean confirmed) {
-        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
+        try (BuildFixture fixture = new BuildFixture(JobOptions.DEFAULT, 1, 1)) {
             Writer writer = fixture.writer().insert(2, 2L).prepare();
             Cancellation cancellation = new Cancellation();
             Actor session = fixture.db.scheduler.actor("session");
-            Call<IndexBuild> create = session.call(() -> fixture.db
+            Call<Job> create = session.call(() -> fixture.db
                     .database
-                    .builds()
+                    .jobs()
                     .start(fixture.db.table(), TestDatabase.indexOnB("I", true), cancellation));
             assertTrue(create.isBlocked());
-            List<BuildStatus> statuses = fixture.db.database.builds().statuses();
-            assertEquals(BuildPhase.REGISTERING, statuses.get(0).phase());
+            List<JobStatus> statuses = fixture.db.database.jobs().statuses();
+            assertEquals(JobPhase.REGISTERING, statuses.get(0).phase());
             assertEquals(
                     List.of(writer.transaction.id().toString()), statuses.get(0).blockers());
-            IndexBuild build = fixture.db.database.builds().find(BuildFixture.INDEX);
+            Job build = fixture.db.database.jobs().find(BuildFixture.INDEX);
             assertNotNull(build, "a build must be visible while it is registering");
             cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "test request"));
             fixture.db.scheduler.runUntilIdle();
@@ -320,7 +320,7 @@ class BuildControlTest {
             fixture.confirmAll();
             fixture.confirmAll();
             assertEquals(
-                    BuildPhase.CANCELED,
+                    JobPhase.CANCELED,
                     build.status().phase(),
                     () -> build.status().toString());
             assertFalse(fixture.db.indexExists("I"));
@@ -329,14 +329,14 @@ class BuildControlTest {
 
     @Test
     void registrationRetryFailsWhenTableIsDropped() {
-        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
+        try (BuildFixture fixture = new BuildFixture(JobOptions.DEFAULT, 1, 1)) {
             Writer writer = fixture.writer().insert(2, 2L).prepare();
-            Call<IndexBuild> create = fixture.db
+            Call<Job> create = fixture.db
                     .scheduler
                     .actor("session")
                     .call(() ->
-                            fixture.db.database.builds().start(fixture.db.table(), TestDatabase.indexOnB("I", true)));
-            IndexBuild build = fixture.db.database.builds().find(BuildFixture.INDEX);
+                            fixture.db.database.jobs().start(fixture.db.table(), TestDatabase.indexOnB("I", true)));
+            Job build = fixture.db.database.jobs().find(BuildFixture.INDEX);
             assertNotNull(build);
             Transaction ddl = fixture.db.begin();
             fixture.db.journal.reject(fixture.db.journal.pendingCsns().get(0));
@@ -352,21 +352,21 @@ class BuildControlTest {
             assertEquals(
                     ErrorCode.UNDEFINED_TABLE,
                     create.failure(TarnException.class).code());
-            assertEquals(BuildPhase.FAILED, build.status().phase());
-            assertNull(fixture.db.database.builds().find(BuildFixture.INDEX));
+            assertEquals(JobPhase.FAILED, build.status().phase());
+            assertNull(fixture.db.database.jobs().find(BuildFixture.INDEX));
         }
     }
 
     @Test
     void originalHandleCancelsRetriedRegistration() {
-        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
+        try (BuildFixture fixture = new BuildFixture(JobOptions.DEFAULT, 1, 1)) {
             Writer writer = fixture.writer().insert(2, 2L).prepare();
-            Call<IndexBuild> create = fixture.db
+            Call<Job> create = fixture.db
                     .scheduler
                     .actor("session")
                     .call(() ->
-                            fixture.db.database.builds().start(fixture.db.table(), TestDatabase.indexOnB("I", true)));
-            IndexBuild build = fixture.db.database.builds().find(BuildFixture.INDEX);
+                            fixture.db.database.jobs().start(fixture.db.table(), TestDatabase.indexOnB("I", true)));
+            Job build = fixture.db.database.jobs().find(BuildFixture.INDEX);
             assertNotNull(build);
             writer.failJournalWrite();
             assertTrue(create.isBlocked(), "the registration is retried");
@@ -381,7 +381,7 @@ class BuildControlTest {
             fixture.confirmAll();
             fixture.confirmAll();
             assertEquals(
-                    BuildPhase.CANCELED,
+                    JobPhase.CANCELED,
                     build.status().phase(),
                     () -> build.status().toString());
             assertFalse(fixture.db.indexExists("I"));
@@ -392,7 +392,7 @@ class BuildControlTest {
     void callsListenerOnWaitingThread() {
         TestDatabase db = open(BUILD_THREADS);
         db.load(1, 10, 2, 20, 3, 30, 4, 40);
-        IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
+        Job build = start(db, true, ONE_ROW_PER_SECOND);
         List<String> reports = new ArrayList<>();
         Thread[] waitingThread = new Thread[1];
         Call<?> waiting = db.scheduler.actor("session").call(() -> {
@@ -418,9 +418,9 @@ class BuildControlTest {
 
     @Test
     void listenerExceptionEndsWaitButNotBuild() {
-        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
+        try (BuildFixture fixture = new BuildFixture(JobOptions.DEFAULT, 1, 1)) {
             fixture.start(true);
-            IndexBuild build = fixture.build();
+            Job build = fixture.build();
             Call<?> waiting = fixture.db
                     .scheduler
                     .actor("session")
@@ -438,7 +438,7 @@ class BuildControlTest {
         TestDatabase db = open(name -> false);
         db.load(1, 10);
         for (int i = 0; i < 103; i++) {
-            IndexBuild build = start(db, false, BuildSettings.DEFAULT);
+            Job build = start(db, false, JobSettings.DEFAULT);
             db.scheduler.runUntilIdle();
             assertTrue(build.isEnded());
             Transaction transaction = db.begin();
@@ -448,9 +448,9 @@ class BuildControlTest {
             });
             db.run("commit", transaction::commit);
         }
-        start(db, false, BuildSettings.DEFAULT);
+        start(db, false, JobSettings.DEFAULT);
         db.scheduler.runUntilIdle();
-        List<BuildStatus> statuses = db.database.builds().statuses();
+        List<JobStatus> statuses = db.database.jobs().statuses();
         assertEquals(101, statuses.size(), "100 finished builds plus the latest one");
         db.database.close();
         db.close();

@@ -24,10 +24,10 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.ManualBuild;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
@@ -41,7 +41,7 @@ import org.tarndb.txn.view.TableView;
 final class BuildFixture implements AutoCloseable {
     static final ObjectName INDEX = new ObjectName("public", "I");
     private static final int MAX_SNAPSHOTS = 16;
-    private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
+    private static final JobOptions ONE_ROW_STEPS = JobOptions.DEFAULT.withStepRows(1);
 
     /** A read snapshot and the rows that it must always return. */
     private record Snapshot(ReadView view, List<List<Object>> rows) {}
@@ -53,14 +53,14 @@ final class BuildFixture implements AutoCloseable {
     private final Pin pin;
 
     private int actors;
-    private @Nullable Call<IndexBuild> build;
+    private @Nullable Call<Job> build;
 
     /** Creates the table with rows given as alternating values of the primary key A and the indexed column B. */
     BuildFixture(long... pairs) {
         this(ONE_ROW_STEPS, pairs);
     }
 
-    BuildFixture(BuildOptions options, long... pairs) {
+    BuildFixture(JobOptions options, long... pairs) {
         db = new TestDatabase(1, options);
         pin = db.database.stores().pin();
         db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
@@ -174,9 +174,9 @@ final class BuildFixture implements AutoCloseable {
 
     /** Starts a build with a custom definition, which must be named {@link #INDEX}. */
     void start(IndexSpec spec) {
-        Call<IndexBuild> call = db.scheduler
+        Call<Job> call = db.scheduler
                 .actor("CREATE INDEX")
-                .call(() -> db.database.builds().start(db.table(), spec));
+                .call(() -> db.database.jobs().start(db.table(), spec));
         build = call;
         if (db.journal.pendingCsns().size() == 1 && call.isBlocked()) {
             confirmAll();
@@ -233,8 +233,8 @@ final class BuildFixture implements AutoCloseable {
         check();
     }
 
-    IndexBuild build() {
-        Call<IndexBuild> call = build;
+    Job build() {
+        Call<Job> call = build;
         assertNotNull(call);
         return call.result();
     }
@@ -251,7 +251,7 @@ final class BuildFixture implements AutoCloseable {
     }
 
     private boolean isRegistered() {
-        Call<IndexBuild> call = build;
+        Call<Job> call = build;
         return call != null && call.isDone();
     }
 
@@ -266,14 +266,14 @@ final class BuildFixture implements AutoCloseable {
         check();
     }
 
-    void finishWith(BuildPhase phase) {
+    void finishWith(JobPhase phase) {
         finish();
         assertEquals(phase, build().status().phase(), () -> build().status().toString());
     }
 
     /** Finishes the build and asserts that it succeeds with an index that matches the table. */
     void finishSuccessfully() {
-        finishWith(BuildPhase.DONE);
+        finishWith(JobPhase.DONE);
         Set<String> expected = new TreeSet<>();
         db.rows().forEach((a, b) -> expected.add("(" + (b.equals("NULL") ? null : b) + ", " + a + ")"));
         assertEquals(expected, db.entries(INDEX.name()), "the index must match the rows");
@@ -281,7 +281,7 @@ final class BuildFixture implements AutoCloseable {
 
     /** Finishes the build and asserts that it reports the duplicate {@code key} and removes the index. */
     void finishWithDuplicate(long key) {
-        finishWith(BuildPhase.FAILED);
+        finishWith(JobPhase.FAILED);
         String error = build().status().error();
         assertTrue(error != null && error.contains("(B) = (" + key + ")"), "names the key: " + error);
         assertFalse(db.indexExists(INDEX.name()));

@@ -23,12 +23,12 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.BuildSettings;
-import org.tarndb.txn.indexbuild.BuildStatus;
-import org.tarndb.txn.indexbuild.BuildWait;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.JobWait;
+import org.tarndb.txn.job.Job;
 
 /**
  * Applies a shutdown, crash, cancellation or drop at every stage of a build, using simulated files and virtual time.
@@ -36,7 +36,7 @@ import org.tarndb.txn.indexbuild.IndexBuild;
  */
 class BuildInterruptionTest {
     private static final Duration JOURNAL_RETRY = Duration.ofSeconds(5);
-    private static final BuildSettings ONE_ROW_PER_SECOND = BuildSettings.DEFAULT.withMaxRowsPerSecond(1);
+    private static final JobSettings ONE_ROW_PER_SECOND = JobSettings.DEFAULT.withMaxRowsPerSecond(1);
     private static final long ROWS = 3000;
     private static final long CHANGES = 200;
     /** The primary key of the row that the undecided transaction inserts. */
@@ -70,7 +70,7 @@ class BuildInterruptionTest {
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
 
-    private @Nullable Call<IndexBuild> registration;
+    private @Nullable Call<Job> registration;
     private @Nullable Call<?> undecided;
     private @Nullable Call<?> drop;
     private boolean isRegistered;
@@ -81,7 +81,7 @@ class BuildInterruptionTest {
                 1,
                 files,
                 DatabaseOptions.defaults(),
-                BuildOptions.DEFAULT,
+                JobOptions.DEFAULT,
                 name -> held && name.startsWith("tarn-build"));
     }
 
@@ -102,13 +102,13 @@ class BuildInterruptionTest {
         TestDatabase db = open(true);
         fill(db);
         advanceTo(db, stage);
-        IndexBuild build = build(db);
+        Job build = build(db);
         switch (event) {
             case CLOSE -> close(db);
             case CANCEL_AND_CLOSE -> {
                 build.cancel("test request");
                 close(db);
-                assertEquals(BuildPhase.CANCELED, build.status().phase());
+                assertEquals(JobPhase.CANCELED, build.status().phase());
             }
             case CRASH, KILL -> {
                 undecided = null;
@@ -132,7 +132,7 @@ class BuildInterruptionTest {
         if (event == Event.CLOSE || event == Event.CRASH || event == Event.KILL) {
             finishResumedBuild(reopened, stage);
         } else {
-            assertEquals(0, reopened.database.builds().statuses().size(), "no build should resume");
+            assertEquals(0, reopened.database.jobs().statuses().size(), "no build should resume");
             assertEquals(isKept(stage, event, confirmed), reopened.indexExists("I"));
         }
         reopened.checkInvariants();
@@ -154,17 +154,17 @@ class BuildInterruptionTest {
         if (stage == Stage.REGISTERING) {
             prepare(db, NEW_ROW, NEW_ROW);
         }
-        BuildSettings settings = stage == Stage.THROTTLED ? ONE_ROW_PER_SECOND : BuildSettings.DEFAULT;
+        JobSettings settings = stage == Stage.THROTTLED ? ONE_ROW_PER_SECOND : JobSettings.DEFAULT;
         registration = db.scheduler
                 .actor("CREATE INDEX")
                 .call(() -> db.database
-                        .builds()
+                        .jobs()
                         .start(db.table(), TestDatabase.indexOnB("I", true).withOptions(settings.toOptions())));
         db.scheduler.runUntilIdle();
         isRegistered = registration.isDone();
         switch (stage) {
             case PAUSED -> {
-                IndexBuild build = build(db);
+                Job build = build(db);
                 db.run("PAUSE", () -> build.alter(before -> before.withPaused(true), Cancellation.never()));
             }
             case WAITING_FOR_DUPLICATE -> prepare(db, NEW_ROW, 1);
@@ -173,7 +173,7 @@ class BuildInterruptionTest {
             case CATCHING_UP -> {
                 stopAt(db, status -> status.rowsDone() > 0);
                 commitBacklog(db);
-                stopAt(db, status -> status.phase() == BuildPhase.CATCHING_UP);
+                stopAt(db, status -> status.phase() == JobPhase.CATCHING_UP);
             }
             default -> {}
         }
@@ -185,21 +185,21 @@ class BuildInterruptionTest {
         assertAt(stage, build(db).status());
     }
 
-    private static void assertAt(Stage stage, BuildStatus status) {
-        BuildPhase expected = switch (stage) {
-            case REGISTERING -> BuildPhase.REGISTERING;
-            case NOT_STARTED, READING, THROTTLED -> BuildPhase.SCANNING;
-            case PAUSED -> BuildPhase.PAUSED;
-            case CATCHING_UP -> BuildPhase.CATCHING_UP;
-            case WAITING_FOR_DUPLICATE -> BuildPhase.WAITING_FOR_DUPLICATE;
-            case ACTIVATING -> BuildPhase.ACTIVATING;
+    private static void assertAt(Stage stage, JobStatus status) {
+        JobPhase expected = switch (stage) {
+            case REGISTERING -> JobPhase.REGISTERING;
+            case NOT_STARTED, READING, THROTTLED -> JobPhase.SCANNING;
+            case PAUSED -> JobPhase.PAUSED;
+            case CATCHING_UP -> JobPhase.CATCHING_UP;
+            case WAITING_FOR_DUPLICATE -> JobPhase.WAITING_FOR_DUPLICATE;
+            case ACTIVATING -> JobPhase.ACTIVATING;
         };
-        BuildWait.Reason waitReason = switch (stage) {
-            case REGISTERING -> BuildWait.Reason.REGISTRATION;
-            case THROTTLED -> BuildWait.Reason.RATE_LIMIT;
-            case PAUSED -> BuildWait.Reason.RESUME;
-            case WAITING_FOR_DUPLICATE -> BuildWait.Reason.DUPLICATE;
-            case ACTIVATING -> BuildWait.Reason.ACTIVATION;
+        JobWait.Reason waitReason = switch (stage) {
+            case REGISTERING -> JobWait.Reason.REGISTRATION;
+            case THROTTLED -> JobWait.Reason.RATE_LIMIT;
+            case PAUSED -> JobWait.Reason.RESUME;
+            case WAITING_FOR_DUPLICATE -> JobWait.Reason.DUPLICATE;
+            case ACTIVATING -> JobWait.Reason.ACTIVATION;
             default -> null;
         };
         assertEquals(expected, status.phase(), status::toString);
@@ -210,8 +210,8 @@ class BuildInterruptionTest {
     }
 
     /** Runs the build thread and suspends it at the first clock read at which its status matches. */
-    private static void stopAt(TestDatabase db, Predicate<BuildStatus> condition) {
-        IndexBuild build = build(db);
+    private static void stopAt(TestDatabase db, Predicate<JobStatus> condition) {
+        Job build = build(db);
         Actor thread = thread(db);
         boolean[] stopped = {false};
         db.onClock = () -> {
@@ -249,8 +249,8 @@ class BuildInterruptionTest {
         assertTrue(undecided.isBlocked(), "the commit must wait for the journal");
     }
 
-    private static IndexBuild build(TestDatabase db) {
-        IndexBuild build = db.database.builds().find(BuildFixture.INDEX);
+    private static Job build(TestDatabase db) {
+        Job build = db.database.jobs().find(BuildFixture.INDEX);
         assertNotNull(build);
         return build;
     }
@@ -275,7 +275,7 @@ class BuildInterruptionTest {
         releaseBuildThread(db);
         decide(db, true);
         closing.result();
-        Call<IndexBuild> creating = registration;
+        Call<Job> creating = registration;
         if (creating != null && creating.failure() != null) {
             creating.failure(TarnException.class);
         }
@@ -284,7 +284,7 @@ class BuildInterruptionTest {
         db.close();
     }
 
-    private void cancelOrDrop(TestDatabase db, IndexBuild build, Event event) {
+    private void cancelOrDrop(TestDatabase db, Job build, Event event) {
         if (event == Event.CANCEL) {
             build.cancel("test request");
         } else {
@@ -330,9 +330,9 @@ class BuildInterruptionTest {
         return event != Event.CANCEL && stage.hasUndecided() && !confirmed;
     }
 
-    private void assertEnded(TestDatabase db, IndexBuild build, Stage stage, Event event, boolean confirmed) {
+    private void assertEnded(TestDatabase db, Job build, Stage stage, Event event, boolean confirmed) {
         Call<?> dropping = drop;
-        Call<IndexBuild> creating = registration;
+        Call<Job> creating = registration;
         assertNotNull(creating);
         boolean kept = isKept(stage, event, confirmed);
         if (dropping != null && kept) {
@@ -351,10 +351,10 @@ class BuildInterruptionTest {
         }
         boolean activated = kept || (stage == Stage.ACTIVATING && event != Event.CANCEL);
         assertEquals(
-                activated ? BuildPhase.DONE : BuildPhase.CANCELED,
+                activated ? JobPhase.DONE : JobPhase.CANCELED,
                 build.status().phase(),
                 () -> build.status().toString());
-        assertEquals(1, db.database.builds().statuses().size());
+        assertEquals(1, db.database.jobs().statuses().size());
         assertEquals(kept, db.indexExists("I"));
         db.checkNoLeaks();
     }
@@ -364,23 +364,23 @@ class BuildInterruptionTest {
     private void finishResumedBuild(TestDatabase db, Stage stage) {
         db.scheduler.runUntilIdle();
 
-        IndexBuild build = db.database.builds().find(BuildFixture.INDEX);
+        Job build = db.database.jobs().find(BuildFixture.INDEX);
         if (build != null) {
             assertTrue(
                     stage == Stage.THROTTLED || stage == Stage.PAUSED,
                     () -> build.status().toString());
-            db.run("ALTER INDEX", () -> build.alter(before -> BuildSettings.DEFAULT, Cancellation.never()));
+            db.run("ALTER INDEX", () -> build.alter(before -> JobSettings.DEFAULT, Cancellation.never()));
             db.scheduler.runUntilIdle();
         }
         Map<Long, Object> rows = db.rows();
         assertTrue(rows.size() >= ROWS);
         boolean duplicates = new HashSet<>(rows.values()).size() < rows.size();
         if (stage == Stage.REGISTERING && !db.indexExists("I")) {
-            assertNull(db.database.builds().find(BuildFixture.INDEX), "its registration was rolled back");
+            assertNull(db.database.jobs().find(BuildFixture.INDEX), "its registration was rolled back");
             return;
         }
-        for (BuildStatus status : db.database.builds().statuses()) {
-            assertEquals(duplicates ? BuildPhase.FAILED : BuildPhase.DONE, status.phase(), status::toString);
+        for (JobStatus status : db.database.jobs().statuses()) {
+            assertEquals(duplicates ? JobPhase.FAILED : JobPhase.DONE, status.phase(), status::toString);
         }
         assertEquals(!duplicates, db.indexExists("I"));
         if (!duplicates) {

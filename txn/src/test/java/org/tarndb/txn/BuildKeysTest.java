@@ -19,14 +19,14 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
 
 /** Tests builds with various key definitions, on tables without a primary key, and concurrently on one table. */
 @OnBothEngines
 class BuildKeysTest {
-    private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT.withStepRows(2));
+    private final TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT.withStepRows(2));
 
     static Stream<List<IndexColumn>> keys() {
         IndexColumn a = new IndexColumn(0, false, false);
@@ -51,11 +51,11 @@ class BuildKeysTest {
         db.checkInvariants();
     }
 
-    private IndexBuild start(String name, List<IndexColumn> columns, boolean unique) {
-        IndexBuild[] build = new IndexBuild[1];
+    private Job start(String name, List<IndexColumn> columns, boolean unique) {
+        Job[] build = new Job[1];
         db.run(
                 "register " + name,
-                () -> build[0] = db.database.builds().start(db.table(), new IndexSpec(name, columns, unique, false)));
+                () -> build[0] = db.database.jobs().start(db.table(), new IndexSpec(name, columns, unique, false)));
         return build[0];
     }
 
@@ -72,7 +72,7 @@ class BuildKeysTest {
     void buildsIndexForEachKeyDefinition(List<IndexColumn> columns) {
         loadWithNull();
         db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
-        IndexBuild build = start("I", columns, true);
+        Job build = start("I", columns, true);
         Transaction before = db.begin();
         db.update(before, 4, null);
         db.delete(before, 5);
@@ -91,7 +91,7 @@ class BuildKeysTest {
         commit.result();
         rolledBack.failure(TarnException.class);
         assertEquals(
-                BuildPhase.DONE, build.status().phase(), () -> build.status().toString());
+                JobPhase.DONE, build.status().phase(), () -> build.status().toString());
         db.checkNoLeaks();
         db.close();
     }
@@ -100,9 +100,9 @@ class BuildKeysTest {
     void runsConcurrentBuildsOnSameTable() {
         loadWithNull();
         db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
-        IndexBuild first = start("I", List.of(new IndexColumn(1, false, false)), true);
-        IndexBuild second = start("J", List.of(new IndexColumn(1, true, true)), false);
-        IndexBuild canceled = start("K", List.of(new IndexColumn(1, false, false)), true);
+        Job first = start("I", List.of(new IndexColumn(1, false, false)), true);
+        Job second = start("J", List.of(new IndexColumn(1, true, true)), false);
+        Job canceled = start("K", List.of(new IndexColumn(1, false, false)), true);
         Transaction transaction = db.begin();
         db.update(transaction, 2, 21L);
         db.insert(transaction, 0, 5L);
@@ -118,9 +118,9 @@ class BuildKeysTest {
         db.scheduler.runUntilIdle();
         commit.failure(TarnException.class);
         acknowledge();
-        assertEquals(BuildPhase.DONE, first.status().phase());
-        assertEquals(BuildPhase.DONE, second.status().phase());
-        assertEquals(BuildPhase.CANCELED, canceled.status().phase());
+        assertEquals(JobPhase.DONE, first.status().phase());
+        assertEquals(JobPhase.DONE, second.status().phase());
+        assertEquals(JobPhase.CANCELED, canceled.status().phase());
         assertTrue(db.indexExists("I") && db.indexExists("J") && !db.indexExists("K"));
         db.checkNoLeaks();
         db.close();
@@ -144,16 +144,16 @@ class BuildKeysTest {
         db.run("commit", ddl::commit);
         insert(table, 1L, 2L, 3L, null, null);
         db.scheduler.holdFutureActors(thread -> thread.startsWith("tarn-build"));
-        IndexBuild[] build = new IndexBuild[1];
+        Job[] build = new Job[1];
         db.run(
                 "register",
                 () -> build[0] = db.database
-                        .builds()
+                        .jobs()
                         .start(table, new IndexSpec("I", List.of(new IndexColumn(0, false, false)), true, false)));
         insert(table, 4L, null);
         db.scheduler.background("tarn-build").release();
         acknowledge();
-        assertEquals(BuildPhase.DONE, build[0].status().phase());
+        assertEquals(JobPhase.DONE, build[0].status().phase());
         assertEquals(7, db.database.confirmed().table(table).count());
         db.checkNoLeaks();
         db.close();

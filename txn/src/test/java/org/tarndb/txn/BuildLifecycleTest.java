@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.PREPARED;
+import static org.tarndb.txn.job.ManualBuild.Outcome.PREPARED;
 
 import java.util.List;
 import java.util.TreeMap;
@@ -23,9 +23,9 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.ddl.ForeignKeySpec;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.ManualBuild;
 
 /** Tests how builds fail, pause and get canceled, and that concurrent writers are not affected. */
 @OnBothEngines
@@ -43,7 +43,7 @@ class BuildLifecycleTest {
             fixture.runBuild();
             rolledBack.failJournalWrite();
             prepared.confirm();
-            fixture.finishWith(BuildPhase.CANCELED);
+            fixture.finishWith(JobPhase.CANCELED);
             assertFalse(fixture.db.indexExists("I"));
             inProgress.prepare().confirm();
             fixture.assertRows(1, 10, 2, 2, 3, 3);
@@ -84,7 +84,7 @@ class BuildLifecycleTest {
             if (confirmed) {
                 ddl.confirm();
                 fixture.runBuild();
-                assertEquals(BuildPhase.CANCELED, fixture.build().status().phase());
+                assertEquals(JobPhase.CANCELED, fixture.build().status().phase());
             } else {
                 ddl.failJournalWrite();
                 fixture.finishSuccessfully();
@@ -107,10 +107,10 @@ class BuildLifecycleTest {
             if (confirmed) {
                 ddl.confirm();
                 fixture.runBuild();
-                assertEquals(BuildPhase.CANCELED, fixture.build().status().phase());
+                assertEquals(JobPhase.CANCELED, fixture.build().status().phase());
             } else {
                 ddl.failJournalWrite();
-                fixture.finishWith(BuildPhase.CANCELED);
+                fixture.finishWith(JobPhase.CANCELED);
                 assertFalse(fixture.db.indexExists("I"), "the canceled index must be removed");
             }
         }
@@ -160,7 +160,7 @@ class BuildLifecycleTest {
             assertFalse(fixture.build().isEnded(), "the drop may still be rolled back");
             if (confirmed) {
                 ddl.confirm();
-                fixture.finishWith(BuildPhase.CANCELED);
+                fixture.finishWith(JobPhase.CANCELED);
                 assertFalse(fixture.db.indexExists("I"));
             } else {
                 ddl.failJournalWrite();
@@ -176,7 +176,7 @@ class BuildLifecycleTest {
             fixture.runSteps(2);
             Writer writer = fixture.writer().update(1, 5L).prepare();
             fixture.runBuild();
-            assertEquals(BuildPhase.ACTIVATING, fixture.build().status().phase());
+            assertEquals(JobPhase.ACTIVATING, fixture.build().status().phase());
             writer.failJournalWrite();
             fixture.finishSuccessfully();
             fixture.assertRows(1, 1, 2, 2);
@@ -202,11 +202,11 @@ class BuildLifecycleTest {
             fixture.start(true);
             Writer writer = fixture.writer().insert(2, 2L).prepare();
             fixture.runBuild();
-            assertEquals(BuildPhase.ACTIVATING, fixture.build().status().phase());
+            assertEquals(JobPhase.ACTIVATING, fixture.build().status().phase());
             fixture.build().cancel("test request");
             fixture.runBuild();
             writer.confirm();
-            fixture.finishWith(BuildPhase.CANCELED);
+            fixture.finishWith(JobPhase.CANCELED);
             assertFalse(fixture.db.indexExists("I"));
         }
     }
@@ -228,7 +228,7 @@ class BuildLifecycleTest {
             fixture.start(unique);
             Writer writer = fixture.writer().insert(3, 3L).prepare();
             fixture.runBuild();
-            assertEquals(BuildPhase.ACTIVATING, fixture.build().status().phase());
+            assertEquals(JobPhase.ACTIVATING, fixture.build().status().phase());
             ForeignKeySpec key = new ForeignKeySpec(
                     "F",
                     List.of(unique ? 0 : 1),
@@ -238,12 +238,12 @@ class BuildLifecycleTest {
                     ReferentialAction.NO_ACTION,
                     false,
                     false);
-            Call<IndexBuild> adding = fixture.db
+            Call<Job> adding = fixture.db
                     .scheduler
                     .actor("ADD FOREIGN KEY")
                     .call(() -> fixture.db
                             .database
-                            .builds()
+                            .jobs()
                             .startForeignKey(fixture.db.table(), key, new TreeMap<>(), Cancellation.never()));
             assertTrue(adding.isBlocked(), () -> String.valueOf(adding.failure()));
             fixture.build().cancel("test request");
@@ -267,7 +267,7 @@ class BuildLifecycleTest {
             }
             boolean stays = confirmed && !keyRejected;
             assertEquals(
-                    stays ? BuildPhase.DONE : BuildPhase.CANCELED,
+                    stays ? JobPhase.DONE : JobPhase.CANCELED,
                     fixture.build().status().phase());
             assertEquals(stays, fixture.db.indexExists("I"));
             boolean isAdded = stays || (!confirmed && !unique); // The retried registration creates its own index.
@@ -302,7 +302,7 @@ class BuildLifecycleTest {
             fixture.step(PREPARED);
             fixture.build().pause();
             fixture.runBuild();
-            assertEquals(BuildPhase.PAUSED, fixture.build().status().phase());
+            assertEquals(JobPhase.PAUSED, fixture.build().status().phase());
             fixture.writer().update(1, 10L).prepare().confirm();
             fixture.build().resume();
             fixture.finishSuccessfully();
@@ -323,13 +323,13 @@ class BuildLifecycleTest {
             ddl.submit(() -> dropTable(fixture, ddl)).result();
             ddl.prepare().confirm();
             assertNull(
-                    fixture.db.database.builds().find(fixture.build().indexName()),
+                    fixture.db.database.jobs().find(fixture.build().indexName()),
                     "the dropped index's name must be free");
             if (pauseAfterDrop) {
                 fixture.build().pause();
             }
             fixture.runBuild();
-            assertEquals(BuildPhase.CANCELED, fixture.build().status().phase());
+            assertEquals(JobPhase.CANCELED, fixture.build().status().phase());
         }
     }
 
@@ -342,7 +342,7 @@ class BuildLifecycleTest {
             Writer ddl = fixture.writer();
             ddl.submit(() -> dropTable(fixture, ddl)).result();
             ddl.prepare().failJournalWrite();
-            assertEquals(BuildPhase.PAUSED, fixture.build().status().phase());
+            assertEquals(JobPhase.PAUSED, fixture.build().status().phase());
             fixture.build().resume();
             fixture.finishSuccessfully();
         }
@@ -355,7 +355,7 @@ class BuildLifecycleTest {
             fixture.build().pause();
             fixture.runBuild();
             fixture.build().cancel("test request");
-            fixture.finishWith(BuildPhase.CANCELED);
+            fixture.finishWith(JobPhase.CANCELED);
         }
     }
 
@@ -368,7 +368,7 @@ class BuildLifecycleTest {
             fixture.db.journal.fail(fixture.db.journal.pendingCsns().get(0));
             fixture.db.scheduler.runUntilIdle();
             writer.assertRolledBack();
-            assertEquals(BuildPhase.FAILED, fixture.build().status().phase());
+            assertEquals(JobPhase.FAILED, fixture.build().status().phase());
             String error = fixture.build().status().error();
             assertTrue(error != null && error.contains("read-only"), error);
         }
@@ -378,7 +378,7 @@ class BuildLifecycleTest {
     void cancelingWaitDoesNotCancelBuild() {
         try (BuildFixture fixture = new BuildFixture(1, 1)) {
             fixture.start(true);
-            IndexBuild build = fixture.build();
+            Job build = fixture.build();
             Cancellation cancellation = new Cancellation();
             Call<?> waiting = fixture.db.scheduler.actor("session").call(() -> build.await(cancellation));
             assertTrue(waiting.isBlocked());
@@ -398,7 +398,7 @@ class BuildLifecycleTest {
             fixture.start(true);
             TarnException e = assertThrows(
                     TarnException.class,
-                    () -> fixture.db.database.builds().start(fixture.db.table(), TestDatabase.indexOnB("I", false)));
+                    () -> fixture.db.database.jobs().start(fixture.db.table(), TestDatabase.indexOnB("I", false)));
             assertEquals(ErrorCode.DUPLICATE_TABLE, e.code());
             fixture.finishSuccessfully();
         }

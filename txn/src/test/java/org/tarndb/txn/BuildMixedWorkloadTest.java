@@ -52,10 +52,10 @@ import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.BuildSettings;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.snapshot.RetentionPolicy;
 
@@ -163,7 +163,7 @@ class BuildMixedWorkloadTest {
                     seed,
                     files,
                     TestStorage.forSeed(seed).options().withLockTimeout(Duration.ofDays(1)),
-                    BuildOptions.DEFAULT.withStepRows(2));
+                    JobOptions.DEFAULT.withStepRows(2));
             db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
             for (int i = 0; i < WRITERS; i++) {
                 sessions.add(new Session("W" + i));
@@ -321,7 +321,7 @@ class BuildMixedWorkloadTest {
                                 || hasFailed
                                 || now != null
                                         && now.options()
-                                                .equals(BuildSettings.DEFAULT
+                                                .equals(JobSettings.DEFAULT
                                                         .withMaxRowsPerSecond(1)
                                                         .toOptions()),
                         () -> "the build of " + index + " should resume in the backup: " + now);
@@ -401,7 +401,7 @@ class BuildMixedWorkloadTest {
             private final ObjectName table;
             private final boolean unique = random.nextInt(3) == 0;
             private final boolean limited = random.nextBoolean();
-            private final Call<IndexBuild> start;
+            private final Call<Job> start;
             private boolean mayBeCanceled;
             private boolean duplicateSeen;
 
@@ -415,12 +415,12 @@ class BuildMixedWorkloadTest {
                 IndexSpec spec = spec(name);
                 start = db.scheduler
                         .actor("CREATE INDEX " + name)
-                        .call(() -> db.database.builds().start(tableDef, spec));
+                        .call(() -> db.database.jobs().start(tableDef, spec));
             }
 
             private IndexSpec spec(String indexName) {
                 IndexColumn x = new IndexColumn(table.equals(CHILD) ? 2 : 1, random.nextBoolean(), false);
-                BuildSettings settings = BuildSettings.DEFAULT.withMaxRowsPerSecond(limited ? 1 : 0);
+                JobSettings settings = JobSettings.DEFAULT.withMaxRowsPerSecond(limited ? 1 : 0);
                 return new IndexSpec(indexName, new IndexShape(List.of(x), unique), false, settings.toOptions());
             }
 
@@ -440,7 +440,7 @@ class BuildMixedWorkloadTest {
                 if (!isRunning()) {
                     return;
                 }
-                IndexBuild build = start.result();
+                Job build = start.result();
                 int choice = random.nextInt(24);
                 trace.add(name.name() + " " + choice + ", " + build.status().phase());
                 if (choice == 0) {
@@ -474,7 +474,7 @@ class BuildMixedWorkloadTest {
                 if (start.isFailed()) {
                     ErrorCode code = start.failure(TarnException.class).code();
                     assertTrue(REGISTRATION_ERRORS.contains(code), () -> name + ": " + start.failure());
-                } else if (isFinished() && start.result().status().phase() == BuildPhase.FAILED) {
+                } else if (isFinished() && start.result().status().phase() == JobPhase.FAILED) {
                     assertTrue(
                             unique && duplicateSeen,
                             () -> name + " failed: " + start.result().status());
@@ -483,12 +483,12 @@ class BuildMixedWorkloadTest {
 
             void checkEnd() {
                 if (!start.isFailed()) {
-                    BuildPhase end = start.result().status().phase();
+                    JobPhase end = start.result().status().phase();
                     assertTrue(
-                            end != BuildPhase.CANCELED || mayBeGone(),
+                            end != JobPhase.CANCELED || mayBeGone(),
                             () -> name + ": " + start.result().status());
                     assertTrue(
-                            mayBeGone() || db.indexExists(name.name()) == (end == BuildPhase.DONE),
+                            mayBeGone() || db.indexExists(name.name()) == (end == JobPhase.DONE),
                             () -> name + " ends " + start.result().status());
                 }
             }

@@ -19,8 +19,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.Sweep;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /** Tests truncation, lock escalation and spilled write sets, with thresholds of a few dozen rows. */
@@ -36,7 +36,7 @@ class BulkTransactionsTest {
     private int clients;
 
     private static TestDatabase open(SimulatedFileSystem image, long seed) {
-        return TestDatabase.onYieldingFiles(seed, image, OPTIONS, BuildOptions.DEFAULT.withStepRows(10), name -> false);
+        return TestDatabase.onYieldingFiles(seed, image, OPTIONS, JobOptions.DEFAULT.withStepRows(10), name -> false);
     }
 
     private void reopen(SimulatedFileSystem image, long seed) {
@@ -185,7 +185,7 @@ class BulkTransactionsTest {
                 }
                 insert(large, 300, 400);
             });
-            IndexBuild build = db.startBuild("I", true);
+            Job build = db.startBuild("I", true);
             Call<?> commit = submit(() -> {
                 if (truncates) {
                     truncate(large);
@@ -214,7 +214,7 @@ class BulkTransactionsTest {
             reopen(empty.kill(), seed);
             Transaction large = db.begin();
             run(() -> insert(large, 0, 200));
-            IndexBuild build = db.startBuild("I", true);
+            Job build = db.startBuild("I", true);
             run(() -> build.await(Cancellation.never()));
             int delay = 4 * (seed % 10);
             Call<?> first = submit(large::commit);
@@ -305,7 +305,7 @@ class BulkTransactionsTest {
 
     @Test
     void replicatesTruncationAndSpilledChanges() {
-        try (SimulatedCluster cluster = new SimulatedCluster(OPTIONS, BuildOptions.DEFAULT)) {
+        try (SimulatedCluster cluster = new SimulatedCluster(OPTIONS, JobOptions.DEFAULT)) {
             cluster.write((node, load) -> {
                 execute(
                         load,

@@ -32,17 +32,17 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.SimulatedCluster.Commit;
 import org.tarndb.txn.SimulatedCluster.Node;
 import org.tarndb.txn.ddl.ForeignKeySpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.BuildStatus;
-import org.tarndb.txn.indexbuild.BuildWait;
-import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.JobWait;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.ManualBuild;
 
 /** Tests online builds on three nodes, whose build threads run only when a test releases them. */
 @OnBothEngines
 class ClusterBuildTest {
-    private static final BuildOptions STEPS = BuildOptions.DEFAULT.withStepRows(2);
+    private static final JobOptions STEPS = JobOptions.DEFAULT.withStepRows(2);
 
     private final SimulatedCluster cluster = new SimulatedCluster(STEPS);
 
@@ -63,7 +63,7 @@ class ClusterBuildTest {
 
     private Call<?> register() {
         TestDatabase db = cluster.leader().db;
-        return cluster.leader().client(() -> db.database.builds().start(db.table(), TestDatabase.indexOnB("I", true)));
+        return cluster.leader().client(() -> db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", true)));
     }
 
     private void start() {
@@ -77,7 +77,7 @@ class ClusterBuildTest {
             DeterministicScheduler scheduler = node(index).db.scheduler;
             scheduler.runUntilIdle();
             scheduler.holdFutureActors(name -> false);
-            if (node(index).db.database.builds().statuses().stream().anyMatch(status -> !status.isEnded())) {
+            if (node(index).db.database.jobs().statuses().stream().anyMatch(status -> !status.isEnded())) {
                 scheduler.background("tarn-build").release();
             }
             scheduler.runUntilIdle();
@@ -89,13 +89,13 @@ class ClusterBuildTest {
         cluster.elect(winner);
     }
 
-    private BuildStatus status(int index) {
-        List<BuildStatus> statuses = node(index).db.database.builds().statuses();
+    private JobStatus status(int index) {
+        List<JobStatus> statuses = node(index).db.database.jobs().statuses();
         return statuses.get(statuses.size() - 1);
     }
 
-    private IndexBuild build(int index) {
-        return Objects.requireNonNull(node(index).db.database.builds().find(BuildFixture.INDEX));
+    private Job build(int index) {
+        return Objects.requireNonNull(node(index).db.database.jobs().find(BuildFixture.INDEX));
     }
 
     private boolean isUsable(int index) {
@@ -112,8 +112,8 @@ class ClusterBuildTest {
         for (int i = 0; i < 3; i++) {
             TestDatabase db = node(i).db;
             assertTrue(
-                    db.database.builds().statuses().stream().allMatch(BuildStatus::isEnded),
-                    db.database.builds().statuses()::toString);
+                    db.database.jobs().statuses().stream().allMatch(JobStatus::isEnded),
+                    db.database.jobs().statuses()::toString);
             assertEquals(indexed, db.indexExists("I"));
             assertTrue(!indexed || isUsable(i));
             BuildFixture.checkIndexScans(db.database.confirmed());
@@ -127,10 +127,10 @@ class ClusterBuildTest {
         start();
         release(0);
         cluster.settle();
-        assertEquals(BuildWait.Reason.QUORUM, status(0).waitReason());
+        assertEquals(JobWait.Reason.QUORUM, status(0).waitReason());
         assertEquals(
                 Set.of("n0 6 true", "n1 0 false", "n2 0 false"),
-                node(2).db.database.builds().nodeProgress().stream()
+                node(2).db.database.jobs().nodeProgress().stream()
                         .map(progress -> progress.node() + " " + progress.rowsDone() + " " + progress.built())
                         .collect(Collectors.toSet()));
         release(1);
@@ -187,7 +187,7 @@ class ClusterBuildTest {
                 release(1);
                 node(0).db.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(200));
                 node(0).db.scheduler.runUntilIdle();
-                assertEquals(BuildWait.Reason.ACTIVATION, status(0).waitReason());
+                assertEquals(JobWait.Reason.ACTIVATION, status(0).waitReason());
             }
         }
     }
@@ -200,13 +200,13 @@ class ClusterBuildTest {
         release(1, 2);
         cluster.write((db, transaction) -> db.insert(transaction, 7, 3L));
         cluster.settle();
-        assertEquals(BuildWait.Reason.LEADER, status(1).waitReason());
+        assertEquals(JobWait.Reason.LEADER, status(1).waitReason());
         if (repaired) {
             cluster.write((db, transaction) -> db.delete(transaction, 3));
         }
         failOver(1);
         finish(repaired);
-        assertEquals(repaired ? BuildPhase.DONE : BuildPhase.FAILED, status(1).phase());
+        assertEquals(repaired ? JobPhase.DONE : JobPhase.FAILED, status(1).phase());
     }
 
     /** Tarantool issue 10929: the step that indexed the row is undone, whether or not the row commits later. */
@@ -262,7 +262,7 @@ class ClusterBuildTest {
         node(0).client(() -> build(0).alter(settings -> settings.withPaused(true), Cancellation.never()));
         cluster.replicate();
         release(0, 1, 2);
-        assertEquals(BuildWait.Reason.RESUME, status(1).waitReason());
+        assertEquals(JobWait.Reason.RESUME, status(1).waitReason());
         build(0).cancel("test request");
         finish(false);
     }
@@ -298,12 +298,12 @@ class ClusterBuildTest {
         node(2).db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         TestDatabase db = node(0).db;
         node(0).client(() -> db.database
-                .builds()
+                .jobs()
                 .startReindex(db.table(), db.table().indexes().get(0), new TreeMap<>(), Cancellation.never()));
         cluster.replicate();
         Actor lagging = node(2).db.scheduler.background("tarn-build");
         cluster.settle();
-        assertEquals(BuildPhase.DONE, status(1).phase());
+        assertEquals(JobPhase.DONE, status(1).phase());
         lagging.release();
         finish(true);
     }
@@ -323,7 +323,7 @@ class ClusterBuildTest {
                 false,
                 false);
         node(0).client(() ->
-                db.database.builds().startForeignKey(db.table(), key, new TreeMap<>(), Cancellation.never()));
+                db.database.jobs().startForeignKey(db.table(), key, new TreeMap<>(), Cancellation.never()));
         cluster.replicate();
         release(1, 0);
         assertTrue(cluster.append(), "the supporting index is being activated");

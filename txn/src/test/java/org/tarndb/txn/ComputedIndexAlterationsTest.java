@@ -28,14 +28,14 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /** Tests altering a column that an index expression uses, concurrently with builds and prepared commits. */
 @OnBothEngines
 class ComputedIndexAlterationsTest {
     private static final ObjectName INDEX = new ObjectName("public", "I");
 
-    private final TestDatabase db = new TestDatabase(3, BuildOptions.DEFAULT.withStepRows(2));
+    private final TestDatabase db = new TestDatabase(3, JobOptions.DEFAULT.withStepRows(2));
 
     @BeforeEach
     void load() {
@@ -141,7 +141,7 @@ class ComputedIndexAlterationsTest {
         rename(transaction, "B", "C");
         TarnException error = db.scheduler
                 .actor("register")
-                .call(() -> db.database.builds().start(db.table(), spec("B")))
+                .call(() -> db.database.jobs().start(db.table(), spec("B")))
                 .failure(TarnException.class);
         assertEquals(ErrorCode.OBJECT_IN_USE, error.code());
         db.run("commit", transaction::commit);
@@ -164,7 +164,7 @@ class ComputedIndexAlterationsTest {
                 included ? new IndexSpec(INDEX.name(), covering, false, Collections.emptySortedMap()) : spec("B");
         TarnException error = db.scheduler
                 .actor("register")
-                .call(() -> db.database.builds().start(db.table(), spec))
+                .call(() -> db.database.jobs().start(db.table(), spec))
                 .failure(TarnException.class);
         assertEquals(ErrorCode.OBJECT_IN_USE, error.code());
         db.run("commit", transaction::commit);
@@ -178,17 +178,17 @@ class ComputedIndexAlterationsTest {
         db.run("rename", transaction::commit);
         TarnException error = db.scheduler
                 .actor("register")
-                .call(() -> db.database.builds().start(before, spec("B")))
+                .call(() -> db.database.jobs().start(before, spec("B")))
                 .failure(TarnException.class);
         assertEquals(ErrorCode.SCHEMA_CHANGED, error.code());
-        db.run("register again", () -> db.database.builds().start(db.table(), spec("C")));
+        db.run("register again", () -> db.database.jobs().start(db.table(), spec("C")));
         finishBuild();
         assertIndexOn("C");
     }
 
     @Test
     void buildSurvivesColumnRename() {
-        db.run("register", () -> db.database.builds().start(db.table(), spec("B")));
+        db.run("register", () -> db.database.jobs().start(db.table(), spec("B")));
         Transaction transaction = db.begin();
         rename(transaction, "B", "C");
         db.run("rename", transaction::commit);

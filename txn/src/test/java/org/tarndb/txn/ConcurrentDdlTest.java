@@ -24,12 +24,12 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /** Tests that DDL waits for the outcome of conflicting prepared DDL, and that unrelated DDL does not wait. */
 @OnBothEngines
 class ConcurrentDdlTest {
-    private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
+    private final TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT);
 
     @AfterEach
     void close() {

@@ -27,7 +27,7 @@ import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /**
  * Cuts the power at every file modification in a workload of commits, DDL, online builds and checkpoints. After
@@ -36,7 +36,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
  */
 class CrashTest {
     private static final int CRASH_SEEDS = Sweep.BUDGET;
-    private static final BuildOptions BUILD_OPTIONS = BuildOptions.DEFAULT.withStepRows(2);
+    private static final JobOptions BUILD_OPTIONS = JobOptions.DEFAULT.withStepRows(2);
 
     @FunctionalInterface
     private interface Action {
@@ -52,13 +52,13 @@ class CrashTest {
             }),
             db -> write(db, transaction -> db.update(transaction, 2, 21L)),
             db -> db.database.checkpoint(),
-            db -> db.database.builds().start(db.table(), TestDatabase.indexOnB("I", true)),
+            db -> db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", true)),
             db -> write(db, transaction -> {
                 db.delete(transaction, 1);
                 db.insert(transaction, 4, 10L);
             }),
             db -> write(db, transaction -> createTable(transaction, "U")),
-            db -> db.database.builds().start(db.table(), TestDatabase.indexOnB("J", false)),
+            db -> db.database.jobs().start(db.table(), TestDatabase.indexOnB("J", false)),
             db -> db.database.checkpoint(),
             db -> write(db, transaction -> {
                 db.update(transaction, 3, 33L);

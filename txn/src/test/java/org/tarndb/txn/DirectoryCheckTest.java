@@ -20,7 +20,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.check.CheckReport;
 import org.tarndb.txn.check.DirectoryCheck;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /** Tests that corruption of any file in a closed database is either reported with the file name or harmless. */
 class DirectoryCheckTest {
@@ -32,7 +32,7 @@ class DirectoryCheckTest {
         SimulatedFileSystem files = new SimulatedFileSystem();
         for (int round = 0; round < 3; round++) {
             TestDatabase db =
-                    TestDatabase.onFiles(round, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> false);
+                    TestDatabase.onFiles(round, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false);
             if (round == 0) {
                 db.load(1, 10, 2, 20);
                 db.startBuild("I", true);
@@ -63,7 +63,7 @@ class DirectoryCheckTest {
 
     private static Map<Long, Object> rows(SimulatedFileSystem files) {
         TestDatabase db =
-                TestDatabase.onFiles(9, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> false);
+                TestDatabase.onFiles(9, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false);
         Map<Long, Object> rows = db.rows();
         db.close();
         return rows;
@@ -164,7 +164,7 @@ class DirectoryCheckTest {
         Map<Long, Object> expected = new TreeMap<>();
         for (long round = 0; round < 8; round++) {
             TestDatabase db =
-                    TestDatabase.onFiles(round, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> false);
+                    TestDatabase.onFiles(round, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false);
             db.load(round, 10 * round);
             expected.put(round, 10 * round);
             run(db, db.database::close);

@@ -2,9 +2,9 @@ package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.DUPLICATE;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.PREPARED;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.WAIT;
+import static org.tarndb.txn.job.ManualBuild.Outcome.DUPLICATE;
+import static org.tarndb.txn.job.ManualBuild.Outcome.PREPARED;
+import static org.tarndb.txn.job.ManualBuild.Outcome.WAIT;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +13,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.BuildFixture.Writer;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /**
  * Tests duplicate keys between a writer and a unique index build. The labels D1 to D11 refer to the duplicate cases in
@@ -339,7 +339,7 @@ class DuplicateRulesTest {
 
     @Test
     void d11AllowsSeveralNullsInOneStep() {
-        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT)) {
+        try (BuildFixture fixture = new BuildFixture(JobOptions.DEFAULT)) {
             fixture.writer()
                     .insert(1, null)
                     .insert(2, 2L)

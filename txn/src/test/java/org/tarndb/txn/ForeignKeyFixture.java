@@ -27,7 +27,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -62,7 +62,7 @@ final class ForeignKeyFixture implements AutoCloseable {
     }
 
     ForeignKeyFixture(KeyOptions key, DatabaseOptions options) {
-        this(key, new TestDatabase(1, options, BuildOptions.DEFAULT), true);
+        this(key, new TestDatabase(1, options, JobOptions.DEFAULT), true);
     }
 
     /** Returns a fixture without the foreign key, creating the tables if they do not exist. */

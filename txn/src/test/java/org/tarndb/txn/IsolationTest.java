@@ -21,14 +21,14 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.ReadView;
 
 /** Tests visibility, waits and conflicts under {@code READ COMMITTED} and {@code REPEATABLE READ}. */
 @OnBothEngines
 class IsolationTest {
-    private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
+    private final TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT);
 
     @AfterEach
     void close() {
@@ -136,7 +136,7 @@ class IsolationTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void incrementsOfOneRowAreNeverLost(long seed) {
-        TestDatabase hot = new TestDatabase(seed, BuildOptions.DEFAULT);
+        TestDatabase hot = new TestDatabase(seed, JobOptions.DEFAULT);
         hot.load(1, 0);
         List<Call<?>> calls = new ArrayList<>();
         for (int i = 0; i < 6; i++) {

@@ -26,8 +26,8 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
@@ -43,7 +43,7 @@ class LargeTransactionsTest {
             "test",
             env,
             DatabaseOptions.defaults().withLockTimeout(Duration.ofMinutes(1)),
-            BuildOptions.DEFAULT.withStepRows(100),
+            JobOptions.DEFAULT.withStepRows(100),
             null);
     private final TableDef table = createTable();
     private final AtomicLongArray expected = new AtomicLongArray(ROWS);
@@ -131,7 +131,7 @@ class LargeTransactionsTest {
         }));
         threads.add(start("build", () -> {
             for (int i = 0; i < ROUNDS / 4; i++) {
-                IndexBuild build = db.builds()
+                Job build = db.jobs()
                         .start(
                                 table,
                                 new IndexSpec("I" + i, List.of(new IndexColumn(1, false, false)), i % 2 == 0, false));

@@ -34,7 +34,7 @@ import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.recovery.RecoveredDatabase;
 
 /** Tests that every reader rejects the data of a later release as unsupported, and changes no file. */
@@ -107,7 +107,7 @@ class LaterReleaseTest {
         Map<Path, String> before = contents(files, DIRECTORY);
         Path target = BackupFixture.newDirectory();
         for (Executable reader : new Executable[] {
-            () -> TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> false),
+            () -> TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false),
             () -> RecoveredDatabase.openMember(files.env(2), DIRECTORY, StorageOptions.defaults(), true),
             () -> DirectoryCheck.run(files.env(3), DIRECTORY),
             () -> Salvage.run(files.env(4), DIRECTORY, target)
@@ -220,7 +220,7 @@ class LaterReleaseTest {
     @ParameterizedTest
     @EnumSource(Extension.class)
     void stopsFollowerBeforeRecord(Extension extension) {
-        try (SimulatedCluster cluster = new SimulatedCluster(BuildOptions.DEFAULT)) {
+        try (SimulatedCluster cluster = new SimulatedCluster(JobOptions.DEFAULT)) {
             SimulatedCluster.Node follower = cluster.nodes.get(1);
             cluster.leader().client(() -> extension.commit(cluster.leader().db));
             assertTrue(cluster.append());

@@ -23,18 +23,18 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.version.IndexVersion;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.BuildStatus;
-import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.ManualBuild;
 
 /** Tests the durability and the memory use of index builds on tables with runs. */
 class LsmBuildTest {
     private static final int ROWS = 3_000;
     private static final int STEP_ROWS = 1_000;
     private static final int MEMTABLE_BYTES = 32 << 10;
-    private static final BuildOptions STEPS = BuildOptions.DEFAULT.withStepRows(STEP_ROWS);
+    private static final JobOptions STEPS = JobOptions.DEFAULT.withStepRows(STEP_ROWS);
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
     private TableEngine engine = TableEngine.LSM;
@@ -80,12 +80,12 @@ class LsmBuildTest {
                 .next();
     }
 
-    private IndexBuild build() {
-        return Objects.requireNonNull(db.database.builds().find(BuildFixture.INDEX));
+    private Job build() {
+        return Objects.requireNonNull(db.database.jobs().find(BuildFixture.INDEX));
     }
 
-    private BuildStatus runBuild() {
-        IndexBuild build = build();
+    private JobStatus runBuild() {
+        Job build = build();
         db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
         return build.status();
@@ -101,13 +101,13 @@ class LsmBuildTest {
         engine = tableEngine;
         reopen(new SimulatedFileSystem());
         load();
-        IndexBuild build = db.startBuild("I", true);
+        Job build = db.startBuild("I", true);
         db.onClock = () -> {
             if (entries().entries().size() == 2 * STEP_ROWS) {
                 build.pause();
             }
         };
-        assertEquals(BuildPhase.PAUSED, runBuild().phase());
+        assertEquals(JobPhase.PAUSED, runBuild().phase());
         write(transaction -> {
             db.update(transaction, 5, -5L);
             db.delete(transaction, 6);
@@ -117,7 +117,7 @@ class LsmBuildTest {
         reopen(files.crash(1));
         assertEquals(2 * STEP_ROWS - 1, build().status().rowsDone());
         db.checkInvariants();
-        assertEquals(BuildPhase.DONE, runBuild().phase());
+        assertEquals(JobPhase.DONE, runBuild().phase());
         db.checkInvariants();
     }
 
@@ -127,7 +127,7 @@ class LsmBuildTest {
         load();
         if (online) {
             db.startBuild("I", true);
-            assertEquals(BuildPhase.DONE, runBuild().phase());
+            assertEquals(JobPhase.DONE, runBuild().phase());
         } else {
             write(transaction -> transaction.execute(
                     "CREATE INDEX",
@@ -149,7 +149,7 @@ class LsmBuildTest {
         db.startBuild("I", true);
         manualBuild().step();
         write(transaction -> LongStream.range(0, ROWS).forEach(a -> db.delete(transaction, a)));
-        assertEquals(BuildPhase.DONE, runBuild().phase());
+        assertEquals(JobPhase.DONE, runBuild().phase());
         reopen(files.crash(1));
         assertEquals(Set.of(), db.entries("I"));
         db.checkInvariants();
@@ -246,9 +246,9 @@ class LsmBuildTest {
                 1,
                 files.kill(),
                 DatabaseOptions.defaults(),
-                BuildOptions.DEFAULT,
+                JobOptions.DEFAULT,
                 name -> name.startsWith("tarn-build"));
-        IndexBuild build = db.startBuild("I", false);
+        Job build = db.startBuild("I", false);
         db.run("limit", () -> build.alter(settings -> settings.withMaxRowsPerSecond(1_200), Cancellation.never()));
         runBuild();
         for (long a = ROWS; a < 20 * ROWS && !build.isEnded(); a += 100) {
@@ -258,7 +258,7 @@ class LsmBuildTest {
             db.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(50));
             db.scheduler.runUntilIdle();
         }
-        assertEquals(BuildPhase.DONE, build.status().phase());
+        assertEquals(JobPhase.DONE, build.status().phase());
         db.checkInvariants();
     }
 
@@ -273,7 +273,7 @@ class LsmBuildTest {
                 Objects.requireNonNull(runBuild().failure()).code());
         files.clearFaults();
         db.startBuild("I", true);
-        assertEquals(BuildPhase.DONE, runBuild().phase());
+        assertEquals(JobPhase.DONE, runBuild().phase());
         reopen(files.crash(1));
         assertEquals(ROWS, db.entries("I").size());
     }

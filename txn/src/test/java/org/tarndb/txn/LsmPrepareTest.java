@@ -20,8 +20,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.WriteSet;
 
@@ -31,7 +31,7 @@ class LsmPrepareTest {
 
     private final SimulatedFileSystem files = new SimulatedFileSystem();
     private final TestDatabase db =
-            TestDatabase.withBackups(1, files, TestStorage.LSM_ON_DISK.options(), BuildOptions.DEFAULT);
+            TestDatabase.withBackups(1, files, TestStorage.LSM_ON_DISK.options(), JobOptions.DEFAULT);
 
     @BeforeEach
     void load() {
@@ -46,7 +46,7 @@ class LsmPrepareTest {
     }
 
     private void buildUniqueIndex() {
-        IndexBuild build = db.startBuild("I", true);
+        Job build = db.startBuild("I", true);
         db.scheduler.runUntilIdle();
         db.run("await", () -> build.await(Cancellation.never()));
     }

@@ -11,18 +11,18 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.ManualBuild;
 
 /** The index build of a {@link ModelRun}. It performs random build events and checks that any failure is justified. */
 final class ModelBuild {
     private final TestDatabase db;
     private final ModelVersions model;
     private final ManualBuild manualBuild;
-    private @Nullable Call<IndexBuild> start;
-    private @Nullable IndexBuild build;
+    private @Nullable Call<Job> start;
+    private @Nullable Job build;
     private boolean canceled;
     private boolean unique;
     /** Whether the index was ever public. A transaction may then have dropped it before the build thread ended. */
@@ -35,7 +35,7 @@ final class ModelBuild {
     private boolean diskMayBeFull;
     private int starts;
 
-    ModelBuild(TestDatabase db, ModelVersions model, BuildOptions options) {
+    ModelBuild(TestDatabase db, ModelVersions model, JobOptions options) {
         this.db = db;
         this.model = model;
         this.manualBuild = new ManualBuild(db, BuildFixture.INDEX, options);
@@ -43,12 +43,12 @@ final class ModelBuild {
 
     /** Attaches to the build that recovery resumed, if any. */
     void attachResumedBuild() {
-        build = db.database.builds().find(BuildFixture.INDEX);
+        build = db.database.jobs().find(BuildFixture.INDEX);
         unique = true;
     }
 
     boolean isFinished() {
-        IndexBuild running = build;
+        Job running = build;
         return start == null && (running == null || running.isEnded());
     }
 
@@ -56,7 +56,7 @@ final class ModelBuild {
         if (isFinished()) {
             return begin(random.nextBoolean(), journalFailed);
         }
-        IndexBuild running = build;
+        Job running = build;
         int choice = random.nextInt(20);
         if (choice < 9) {
             return "step " + attempt(manualBuild::step, journalFailed);
@@ -103,7 +103,7 @@ final class ModelBuild {
         start = db.scheduler
                 .actor("CREATE INDEX " + ++starts)
                 .call(() -> db.database
-                        .builds()
+                        .jobs()
                         .start(db.table(), TestDatabase.indexOnB(BuildFixture.INDEX.name(), uniqueIndex)));
         return "start " + (uniqueIndex ? "unique" : "");
     }
@@ -122,7 +122,7 @@ final class ModelBuild {
     }
 
     void resume() {
-        IndexBuild running = build;
+        Job running = build;
         if (running != null) {
             running.resume();
         }
@@ -133,7 +133,7 @@ final class ModelBuild {
         duplicateSeen |= ModelVersions.hasDuplicate(model.confirmed());
         IndexDef index = db.database.pipeline().tip().catalog().index(BuildFixture.INDEX);
         publicSeen |= index != null && index.isActive();
-        Call<IndexBuild> starting = start;
+        Call<Job> starting = start;
         if (starting != null && starting.isDone()) {
             start = null;
             if (starting.failure() instanceof TarnException e) {
@@ -142,7 +142,7 @@ final class ModelBuild {
                 build = starting.result();
             }
         }
-        IndexBuild running = build;
+        Job running = build;
         if (running != null && running.isEnded()) {
             checkEnd(running);
         }
@@ -163,7 +163,7 @@ final class ModelBuild {
 
     /** Checks the error of a failed registration before the database restarts. */
     void end() {
-        Call<IndexBuild> starting = start;
+        Call<Job> starting = start;
         if (starting != null && starting.isDone() && starting.failure() instanceof TarnException e) {
             checkStartError(e);
         }
@@ -178,13 +178,13 @@ final class ModelBuild {
         }
     }
 
-    private void checkEnd(IndexBuild ended) {
-        BuildPhase phase = ended.status().phase();
-        if (phase == BuildPhase.DONE) {
+    private void checkEnd(Job ended) {
+        JobPhase phase = ended.status().phase();
+        if (phase == JobPhase.DONE) {
             return;
         }
         TarnException failure = error(ended);
-        if (phase == BuildPhase.CANCELED) {
+        if (phase == JobPhase.CANCELED) {
             assertTrue(canceled || publicSeen || dropConfirmed, () -> "unexpected build cancellation: " + failure);
         } else if (failure.code() == ErrorCode.UNIQUE_VIOLATION) {
             assertTrue(unique && duplicateSeen, () -> "the build failed without a confirmed duplicate: " + failure);
@@ -195,7 +195,7 @@ final class ModelBuild {
         }
     }
 
-    private static TarnException error(IndexBuild ended) {
+    private static TarnException error(Job ended) {
         try {
             ended.await(Cancellation.never());
             throw new AssertionError("an unsuccessful build must report an error");

@@ -21,7 +21,7 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockMode;
 
@@ -57,7 +57,7 @@ final class ModelRun {
     private final boolean onFiles;
     private final SyncPolicy policy;
 
-    private final BuildOptions buildOptions;
+    private final JobOptions buildOptions;
     private final ModelVersions model = new ModelVersions();
     private final List<String> trace = new ArrayList<>();
     private final List<ModelTransaction> transactions = new ArrayList<>();
@@ -75,7 +75,7 @@ final class ModelRun {
         this.onFiles = random.nextBoolean();
         this.policy = POLICIES.get(random.nextInt(POLICIES.size()));
 
-        this.buildOptions = BuildOptions.DEFAULT.withStepRows(1 + random.nextInt(3));
+        this.buildOptions = JobOptions.DEFAULT.withStepRows(1 + random.nextInt(3));
         this.db = open();
         this.build = new ModelBuild(db, model, buildOptions);
         this.disk = new ModelDisk(db, files, model);

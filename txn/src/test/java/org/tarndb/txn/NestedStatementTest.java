@@ -23,7 +23,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementRestart;
@@ -34,7 +34,7 @@ import org.tarndb.txn.view.RowCursor;
 /** Tests the rules for nested statements. {@code nested-statements.sql} compares them with PostgreSQL. */
 @OnBothEngines
 class NestedStatementTest {
-    private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
+    private final TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT);
     private Transaction transaction = db.begin();
 
     @BeforeEach

@@ -21,18 +21,18 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
 
 /** A fixture that adds a foreign key online. The build thread runs only when the test allows it. */
 final class OnlineForeignKeyFixture implements AutoCloseable {
     final ForeignKeyFixture tables;
     final TestDatabase db;
-    private @Nullable Call<IndexBuild> start;
+    private @Nullable Call<Job> start;
 
     OnlineForeignKeyFixture(ForeignKeyFixture.KeyOptions key) {
-        this(key, new TestDatabase(1, BuildOptions.DEFAULT));
+        this(key, new TestDatabase(1, JobOptions.DEFAULT));
     }
 
     OnlineForeignKeyFixture(ForeignKeyFixture.KeyOptions key, TestDatabase db) {
@@ -43,10 +43,10 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
 
     /** Starts the registration, and confirms it unless it is queued behind another prepared commit. */
     void register() {
-        Call<IndexBuild> call = db.scheduler
+        Call<Job> call = db.scheduler
                 .actor("ADD FOREIGN KEY")
                 .call(() -> db.database
-                        .builds()
+                        .jobs()
                         .startForeignKey(
                                 tables.table(ForeignKeyFixture.CHILD),
                                 tables.foreignKey(),
@@ -59,18 +59,18 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
         tables.settle();
     }
 
-    Call<IndexBuild> registration() {
+    Call<Job> registration() {
         return Objects.requireNonNull(start);
     }
 
-    IndexBuild build() {
-        Call<IndexBuild> call = start;
+    Job build() {
+        Call<Job> call = start;
         assertNotNull(call);
         return call.result();
     }
 
     boolean isRegistered() {
-        Call<IndexBuild> call = start;
+        Call<Job> call = start;
         return call != null && call.isDone();
     }
 
@@ -120,7 +120,7 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
     }
 
     /** Runs the build to its end, confirming all commits, and checks the phase and the catalog. */
-    void finish(BuildPhase expected) {
+    void finish(JobPhase expected) {
         for (int i = 0; i < 100 && !(isRegistered() && build().isEnded()); i++) {
             confirmAll();
             if (isRegistered()) {
@@ -133,7 +133,7 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
                 build().status().phase(),
                 () -> String.valueOf(build().status().error()));
         DatabaseVersion version = db.database.confirmedVersion();
-        if (expected == BuildPhase.DONE) {
+        if (expected == JobPhase.DONE) {
             assertEquals(ForeignKeyState.ACTIVE, state(version));
         } else {
             assertNull(key(version), "the foreign key must be removed");
@@ -146,7 +146,7 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
 
     /** Asserts that the build fails with an error that names the child row and the missing key. */
     void finishWithOrphan(long child, String key) {
-        finish(BuildPhase.FAILED);
+        finish(JobPhase.FAILED);
         String error = String.valueOf(build().status().error());
         assertTrue(error.contains("(ID) = (" + child + ")") && error.contains(key), error);
     }

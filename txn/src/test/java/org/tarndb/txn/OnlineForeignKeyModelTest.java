@@ -28,8 +28,8 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
@@ -68,7 +68,7 @@ class OnlineForeignKeyModelTest {
         ForeignKeyFixture.KeyOptions key = new ForeignKeyFixture.KeyOptions(
                 random.nextBoolean(), actions[random.nextInt(5)], actions[random.nextInt(5)], random.nextInt(3) == 0);
         try (OnlineForeignKeyFixture build = new OnlineForeignKeyFixture(
-                key, new TestDatabase(1, TestStorage.forSeed(seed).options(), BuildOptions.DEFAULT))) {
+                key, new TestDatabase(1, TestStorage.forSeed(seed).options(), JobOptions.DEFAULT))) {
             new Run(build, key, random, "seed " + seed + ", " + key).run();
         }
     }
@@ -142,12 +142,12 @@ class OnlineForeignKeyModelTest {
             check();
             assertTrue(build.build().isEnded(), context);
             Set<Long> missing = missing(tables.db.database.confirmedVersion());
-            BuildPhase phase = build.build().status().phase();
-            if (phase == BuildPhase.FAILED) {
+            JobPhase phase = build.build().status().phase();
+            if (phase == JobPhase.FAILED) {
                 // The orphan may have been repaired since the build failed, so check only that the key is gone.
                 assertEquals(null, build.state(tables.db.database.confirmedVersion()), context);
             } else {
-                assertEquals(BuildPhase.DONE, phase, context);
+                assertEquals(JobPhase.DONE, phase, context);
                 assertEquals(Set.of(), missing, context);
             }
         }
@@ -172,7 +172,7 @@ class OnlineForeignKeyModelTest {
             if (isStarted
                     && build.isRegistered()
                     && !wasFailed
-                    && build.build().status().phase() == BuildPhase.FAILED) {
+                    && build.build().status().phase() == JobPhase.FAILED) {
                 wasFailed = true;
                 assertFalse(everMissing.isEmpty(), context + ": the build failed without an orphan");
             }

@@ -20,7 +20,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /** Tests that adding a foreign key online resumes after a crash or a clean shutdown. */
 @OnBothEngines
@@ -32,7 +32,7 @@ class OnlineForeignKeyRecoveryTest {
                 1,
                 files,
                 DatabaseOptions.defaults(),
-                BuildOptions.DEFAULT,
+                JobOptions.DEFAULT,
                 name -> heldBuilds && name.startsWith("tarn-build"));
     }
 
@@ -79,7 +79,7 @@ class OnlineForeignKeyRecoveryTest {
         db.run(
                 "ADD FOREIGN KEY",
                 () -> db.database
-                        .builds()
+                        .jobs()
                         .startForeignKey(
                                 tables.table(ForeignKeyFixture.CHILD),
                                 tables.foreignKey(),

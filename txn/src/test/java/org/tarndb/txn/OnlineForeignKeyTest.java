@@ -30,7 +30,7 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.LateForeignKeys;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
@@ -70,7 +70,7 @@ class OnlineForeignKeyTest {
             fixture.commit(transaction -> fixture.tables.insertChild(transaction, 12, null));
             fixture.register();
             fixture.prepareEnforcement();
-            fixture.finish(BuildPhase.DONE);
+            fixture.finish(JobPhase.DONE);
             ForeignKeyFixture.Writer late = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             assertFailed(
                     ErrorCode.FOREIGN_KEY_VIOLATION,
@@ -91,7 +91,7 @@ class OnlineForeignKeyTest {
             assertEquals(ForeignKeyState.VALIDATING, fixture.state(fixture.db.database.confirmedVersion()));
             assertEquals(
                     1, fixture.tables.table(ForeignKeyFixture.CHILD).indexes().size());
-            fixture.finish(BuildPhase.DONE);
+            fixture.finish(JobPhase.DONE);
             fixture.commit(transaction -> transaction.execute("DROP INDEX I", Cancellation.never(), statement -> {
                 Drops.index(statement.schema(), new ObjectName("public", "I"));
                 return 0;
@@ -131,10 +131,10 @@ class OnlineForeignKeyTest {
                 }
                 writer.prepare();
                 fixture.run();
-                assertEquals(BuildPhase.VALIDATING, fixture.build().status().phase());
+                assertEquals(JobPhase.VALIDATING, fixture.build().status().phase());
                 decide(writer, outcome);
                 if (outcome == Outcome.CONFIRMED) {
-                    fixture.finish(BuildPhase.DONE);
+                    fixture.finish(JobPhase.DONE);
                 } else {
                     fixture.finishWithOrphan(11, "(P) = (7)");
                 }
@@ -202,7 +202,7 @@ class OnlineForeignKeyTest {
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, orphan.submit(orphan.transaction::commit));
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, deleter.submit(deleter.transaction::commit));
             good.commitAndConfirm();
-            fixture.finish(BuildPhase.DONE);
+            fixture.finish(JobPhase.DONE);
             assertEquals(Map.of(10L, 1L, 12L, 2L), fixture.tables.children());
         }
     }
@@ -224,7 +224,7 @@ class OnlineForeignKeyTest {
             if (outcome == Outcome.CONFIRMED) {
                 fixture.finishWithOrphan(11, "(P) = (7)");
             } else {
-                fixture.finish(BuildPhase.DONE); // The index activation also rolled back and is retried.
+                fixture.finish(JobPhase.DONE); // The index activation also rolled back and is retried.
             }
         }
     }
@@ -253,7 +253,7 @@ class OnlineForeignKeyTest {
                                 ? ErrorCode.FOREIGN_KEY_VIOLATION
                                 : ErrorCode.DEPENDENCY_ROLLED_BACK,
                         commit);
-                fixture.finish(BuildPhase.DONE);
+                fixture.finish(JobPhase.DONE);
             }
         }
     }
@@ -280,7 +280,7 @@ class OnlineForeignKeyTest {
             fixture.confirmAll();
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, second);
             parent.rollback();
-            fixture.finish(BuildPhase.DONE);
+            fixture.finish(JobPhase.DONE);
             assertEquals(Map.of(11L, 1L, 12L, 2L), fixture.tables.children());
         }
     }
@@ -301,7 +301,7 @@ class OnlineForeignKeyTest {
             ForeignKeyFixture.Writer again = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             again.execute(() -> fixture.tables.deleteParent(again.transaction, 1));
             again.commitAndConfirm();
-            fixture.finish(BuildPhase.DONE);
+            fixture.finish(JobPhase.DONE);
             assertEquals(action == ReferentialAction.CASCADE ? Map.of() : Map.of(10L, -1L), fixture.tables.children());
         }
     }
@@ -354,7 +354,7 @@ class OnlineForeignKeyTest {
                     LateForeignKeys.AddedException.class,
                     () -> fixture.db.database.pipeline().prepare(changes, Durability.DEFAULT, null, null, before));
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, writer.submit(writer.transaction::commit));
-            fixture.finish(BuildPhase.DONE);
+            fixture.finish(JobPhase.DONE);
         }
     }
 
@@ -375,7 +375,7 @@ class OnlineForeignKeyTest {
             assertEquals(
                     ForeignKeyState.VALIDATING,
                     fixture.state(fixture.db.database.pipeline().tip()));
-            fixture.finish(BuildPhase.DONE);
+            fixture.finish(JobPhase.DONE);
         }
     }
 
@@ -409,7 +409,7 @@ class OnlineForeignKeyTest {
         try (OnlineForeignKeyFixture fixture = fixtureAt(stage)) {
             fixture.build().cancel("injected by test");
             fixture.run();
-            fixture.finish(BuildPhase.CANCELED);
+            fixture.finish(JobPhase.CANCELED);
             fixture.commit(transaction -> fixture.tables.insertChild(transaction, 11, 7L));
         }
     }
@@ -443,7 +443,7 @@ class OnlineForeignKeyTest {
                     fixture.run();
                     fixture.run();
                     assertEquals(
-                            stage == Stage.PUBLIC_IN_THE_TIP ? BuildPhase.DONE : BuildPhase.CANCELED,
+                            stage == Stage.PUBLIC_IN_THE_TIP ? JobPhase.DONE : JobPhase.CANCELED,
                             fixture.build().status().phase());
                     fixture.commit(transaction -> fixture.tables.insertChild(transaction, 11, 7L));
                 } else {
@@ -451,7 +451,7 @@ class OnlineForeignKeyTest {
                     fixture.db.journal.reject(csn);
                     fixture.db.scheduler.runUntilIdle();
                     assertFailed(ErrorCode.COMMIT_ROLLED_BACK, commit);
-                    fixture.finish(BuildPhase.DONE);
+                    fixture.finish(JobPhase.DONE);
                 }
             }
         }
@@ -472,7 +472,7 @@ class OnlineForeignKeyTest {
                 fixture.run();
                 fixture.run();
                 assertEquals(
-                        isDone ? BuildPhase.DONE : BuildPhase.CANCELED,
+                        isDone ? JobPhase.DONE : JobPhase.CANCELED,
                         fixture.build().status().phase());
                 if (parent) {
                     fixture.commit(transaction -> fixture.tables.insertChild(transaction, 11, 7L));
@@ -572,7 +572,7 @@ class OnlineForeignKeyTest {
                     transaction,
                     fixture.tables.table(ForeignKeyFixture.CHILD),
                     new TableAlteration.AddColumn(added, 5L)));
-            fixture.finish(BuildPhase.DONE);
+            fixture.finish(JobPhase.DONE);
             ForeignKeyDef renamed = fixture.key(fixture.db.database.confirmedVersion());
             assertTrue(renamed != null && renamed.name().equals("GK"), () -> "renamed: " + renamed);
             assertTrue(fixture.db.indexExists("GK") && !fixture.db.indexExists("FK"));
@@ -604,14 +604,14 @@ class OnlineForeignKeyTest {
             fixture.register();
             TarnException duplicate = assertThrows(TarnException.class, () -> start(fixture));
             assertEquals(ErrorCode.DUPLICATE_OBJECT, duplicate.code());
-            fixture.finish(BuildPhase.DONE);
+            fixture.finish(JobPhase.DONE);
         }
     }
 
     private static void start(OnlineForeignKeyFixture fixture) {
         fixture.db
                 .database
-                .builds()
+                .jobs()
                 .startForeignKey(
                         fixture.tables.table(ForeignKeyFixture.CHILD),
                         fixture.tables.foreignKey(),

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.COMPLETE;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.PREPARED;
+import static org.tarndb.txn.job.ManualBuild.Outcome.COMPLETE;
+import static org.tarndb.txn.job.ManualBuild.Outcome.PREPARED;
 
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -27,17 +27,17 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.ManualBuild;
 
 /**
  * Tests recovery after crashes, shutdowns, disk failures and file corruption. Numbers in test names are the Tarantool
  * issues listed in {@code docs/internals/online-index-build.md}.
  */
 class RecoveryTest {
-    private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
+    private static final JobOptions ONE_ROW_STEPS = JobOptions.DEFAULT.withStepRows(1);
     private static final Predicate<String> BUILD_THREADS = name -> name.startsWith("tarn-build");
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
@@ -77,8 +77,8 @@ class RecoveryTest {
         return new ManualBuild(db, BuildFixture.INDEX, ONE_ROW_STEPS);
     }
 
-    private static IndexBuild runningBuild(TestDatabase db) {
-        IndexBuild build = db.database.builds().find(BuildFixture.INDEX);
+    private static Job runningBuild(TestDatabase db) {
+        Job build = db.database.jobs().find(BuildFixture.INDEX);
         assertNotNull(build, "the build must be running");
         return build;
     }
@@ -99,11 +99,11 @@ class RecoveryTest {
         db.insert(transaction, 0, 5L);
         commit(db, transaction);
         db = crashAndOpen(db, BUILD_THREADS);
-        IndexBuild build = runningBuild(db);
+        Job build = runningBuild(db);
         assertEquals(Set.of(), db.entries("I"), "steps are not persisted");
         db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
-        assertEquals(BuildPhase.DONE, build.status().phase());
+        assertEquals(JobPhase.DONE, build.status().phase());
         assertEquals(Set.of("(11, 1)", "(20, 2)", "(30, 3)", "(5, 0)"), db.entries("I"));
         db.checkInvariants();
         db.checkNoLeaks();
@@ -172,7 +172,7 @@ class RecoveryTest {
         db.load(3, 30);
         db = crashAndOpen(db, name -> false);
         assertEquals(Set.of("(10, 1)", "(20, 2)", "(30, 3)"), db.entries("I"));
-        assertEquals(List.of(), db.database.builds().statuses());
+        assertEquals(List.of(), db.database.jobs().statuses());
         db.checkInvariants();
         close(db);
     }
@@ -181,15 +181,15 @@ class RecoveryTest {
     void doesNotResumeCanceledOrFailedBuilds() {
         TestDatabase db = open(DatabaseOptions.defaults(), BUILD_THREADS);
         db.load(1, 7, 2, 7);
-        IndexBuild canceled = db.startBuild("I", false);
+        Job canceled = db.startBuild("I", false);
         canceled.cancel("test request");
         db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
-        assertEquals(BuildPhase.CANCELED, canceled.status().phase());
-        IndexBuild failed = db.startBuild("J", true);
+        assertEquals(JobPhase.CANCELED, canceled.status().phase());
+        Job failed = db.startBuild("J", true);
         db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
-        assertEquals(BuildPhase.FAILED, failed.status().phase());
+        assertEquals(JobPhase.FAILED, failed.status().phase());
         db = crashAndOpen(db, name -> false);
         assertFalse(db.indexExists("I"));
         assertFalse(db.indexExists("J"));
@@ -241,7 +241,7 @@ class RecoveryTest {
         TestDatabase db =
                 open(DatabaseOptions.defaults(), name -> BUILD_THREADS.test(name) || name.startsWith("tarn journal"));
         db.load(1, 10, 2, 20);
-        IndexBuild build = db.startBuild("I", true);
+        Job build = db.startBuild("I", true);
         Transaction inProgress = db.begin();
         db.update(inProgress, 1, 11L);
         Transaction waiting = db.begin();
@@ -275,9 +275,9 @@ class RecoveryTest {
     @Test
     void closeDuringRegistrationPreservesBuild() {
         TestDatabase db = open(DatabaseOptions.defaults(), name -> name.startsWith("tarn journal"));
-        Call<IndexBuild> start = db.scheduler
+        Call<Job> start = db.scheduler
                 .actor("CREATE INDEX")
-                .call(() -> db.database.builds().start(db.table(), TestDatabase.indexOnB("I", true)));
+                .call(() -> db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", true)));
         assertTrue(start.isBlocked());
         Call<?> closing = db.scheduler.actor("close").submit(db.database::close);
         db.scheduler.background("tarn journal").release();

@@ -35,15 +35,15 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
 
 /** Tests that {@code REINDEX} repairs a corrupt index despite concurrent writes, DDL and failures. */
 @OnBothEngines
 class ReindexTest {
     private static final ObjectName INDEX = new ObjectName("public", "I");
-    private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
+    private static final JobOptions ONE_ROW_STEPS = JobOptions.DEFAULT.withStepRows(1);
 
     private TestDatabase db = new TestDatabase(1, ONE_ROW_STEPS);
 
@@ -107,12 +107,12 @@ class ReindexTest {
         return IndexEntries.join(key, db.key(a));
     }
 
-    private IndexBuild start() {
-        IndexBuild[] build = new IndexBuild[1];
+    private Job start() {
+        Job[] build = new Job[1];
         db.run(
                 "REINDEX",
                 () -> build[0] = db.database
-                        .builds()
+                        .jobs()
                         .startReindex(
                                 db.table(),
                                 index(db.database.pipeline().tip()),
@@ -128,7 +128,7 @@ class ReindexTest {
         db.scheduler.runUntilIdle();
     }
 
-    private void finish(IndexBuild build, BuildPhase expected) {
+    private void finish(Job build, JobPhase expected) {
         for (int i = 0; i < 50 && !build.isEnded(); i++) {
             runBuild();
             db.journal.acknowledgeAll();
@@ -155,13 +155,13 @@ class ReindexTest {
         long id = index(db.database.pipeline().tip()).id();
         corrupt(entries -> entries.remove(entry(20, 2)).put(entry(99, 3), new byte[0]));
         assertNotEquals(Set.of("(10, 1)", "(20, 2)", "(30, 3)"), db.entries("I"));
-        IndexBuild build = start();
+        Job build = start();
         assertEquals(Set.of("(10, 1)", "(30, 3)", "(99, 3)"), db.entries("I"), "the old entries stay in use");
         commit(transaction -> db.insert(transaction, 4, 40L));
         runBuild();
         db.journal.acknowledgeAll();
         commit(transaction -> db.update(transaction, 1, 11L));
-        finish(build, BuildPhase.DONE);
+        finish(build, JobPhase.DONE);
         assertEquals(id, index(db.database.confirmedVersion()).id(), "the index keeps its ID");
         assertIndexMatchesRows();
         db.close();
@@ -171,7 +171,7 @@ class ReindexTest {
     void retriesActivationAfterCascadingRollback() {
         createIndexedTable(false, 1, 10, 2, 20);
         corrupt(entries -> entries.remove(entry(20, 2)));
-        IndexBuild build = start();
+        Job build = start();
         Transaction transaction = db.begin();
         Call<?> commit = db.scheduler.actor("T").call(() -> {
             db.insert(transaction, 3, 30L);
@@ -184,7 +184,7 @@ class ReindexTest {
         db.scheduler.runUntilIdle();
         commit.failure(TarnException.class);
         assertEquals(2, db.table().indexes().size());
-        finish(build, BuildPhase.DONE);
+        finish(build, JobPhase.DONE);
         assertIndexMatchesRows();
         db.close();
     }
@@ -195,13 +195,13 @@ class ReindexTest {
         corrupt(entries -> entries.remove(entry(10, 1)));
         commit(transaction -> db.insert(transaction, 3, 10L));
         corrupt(entries -> entries.put(entry(10, 1), new byte[0]));
-        IndexBuild build = start();
+        Job build = start();
         for (int i = 0; i < 20 && !build.isEnded(); i++) {
             runBuild();
             db.journal.acknowledgeAll();
             db.scheduler.runUntilIdle();
         }
-        assertEquals(BuildPhase.FAILED, build.status().phase());
+        assertEquals(JobPhase.FAILED, build.status().phase());
         TarnException failure = build.status().failure();
         assertTrue(failure != null && failure.code() == ErrorCode.INDEX_CORRUPTED, String.valueOf(failure));
         String message = String.valueOf(failure.getMessage());
@@ -214,9 +214,9 @@ class ReindexTest {
     void cancelLeavesTheOldEntries() {
         createIndexedTable(false, 1, 10, 2, 20);
         corrupt(entries -> entries.remove(entry(20, 2)));
-        IndexBuild build = start();
+        Job build = start();
         build.cancel("injected by test");
-        finish(build, BuildPhase.CANCELED);
+        finish(build, JobPhase.CANCELED);
         assertEquals(Set.of("(10, 1)"), db.entries("I"));
         db.close();
     }
@@ -225,11 +225,11 @@ class ReindexTest {
     void cancelHasNoEffectOnceActivationIsPrepared() {
         createIndexedTable(false, 1, 10, 2, 20);
         corrupt(entries -> entries.remove(entry(20, 2)));
-        IndexBuild build = start();
+        Job build = start();
         runBuild();
         runBuild();
         build.cancel("injected by test");
-        finish(build, BuildPhase.DONE);
+        finish(build, JobPhase.DONE);
         assertIndexMatchesRows();
         db.close();
     }
@@ -238,7 +238,7 @@ class ReindexTest {
     @ValueSource(booleans = {false, true})
     void dropIndexCancelsRebuildOnlyWhenConfirmed(boolean confirmed) {
         createIndexedTable(false, 1, 10, 2, 20);
-        IndexBuild build = start();
+        Job build = start();
         Transaction ddl = db.begin();
         Call<?> drop = db.scheduler.actor("DDL").call(() -> {
             ddl.execute("DROP INDEX", Cancellation.never(), statement -> {
@@ -254,13 +254,13 @@ class ReindexTest {
             db.scheduler.runUntilIdle();
             drop.result();
             runBuild();
-            assertEquals(BuildPhase.CANCELED, build.status().phase());
+            assertEquals(JobPhase.CANCELED, build.status().phase());
             assertEquals(List.of(), db.table().indexes());
         } else {
             db.journal.reject(db.journal.pendingCsns().get(0));
             db.scheduler.runUntilIdle();
             drop.failure(TarnException.class);
-            finish(build, BuildPhase.DONE);
+            finish(build, JobPhase.DONE);
             assertIndexMatchesRows();
         }
         db.close();
@@ -269,15 +269,15 @@ class ReindexTest {
     @Test
     void findsBuildByCurrentIndexName() {
         createIndexedTable(false, 1, 10, 2, 20);
-        IndexBuild build = start();
-        assertEquals(build, db.database.builds().find(INDEX));
+        Job build = start();
+        assertEquals(build, db.database.jobs().find(INDEX));
         commit(transaction -> transaction.execute("RENAME", Cancellation.never(), statement -> {
             statement.schema().indexes().renameIndex(INDEX, "J");
             return 0;
         }));
-        assertNull(db.database.builds().find(INDEX));
-        assertEquals(build, db.database.builds().find(new ObjectName("public", "J")));
-        finish(build, BuildPhase.DONE);
+        assertNull(db.database.jobs().find(INDEX));
+        assertEquals(build, db.database.jobs().find(new ObjectName("public", "J")));
+        finish(build, JobPhase.DONE);
         assertEquals(Set.of("(10, 1)", "(20, 2)"), db.entries("J"));
         db.close();
     }
@@ -285,18 +285,18 @@ class ReindexTest {
     @Test
     void rejectsSecondRebuildOfSameIndex() {
         createIndexedTable(false, 1, 10);
-        IndexBuild build = start();
+        Job build = start();
         TarnException e = assertThrows(
                 TarnException.class,
                 () -> db.database
-                        .builds()
+                        .jobs()
                         .startReindex(
                                 db.table(),
                                 index(db.database.pipeline().tip()),
                                 new TreeMap<>(),
                                 Cancellation.never()));
         assertEquals(ErrorCode.OBJECT_IN_USE, e.code());
-        finish(build, BuildPhase.DONE);
+        finish(build, JobPhase.DONE);
         db.close();
     }
 
@@ -304,9 +304,9 @@ class ReindexTest {
     void runsConcurrentlyWithAnotherBuildAndWriters() {
         createIndexedTable(true, 1, 10, 2, 20, 3, 30);
         corrupt(entries -> entries.remove(entry(20, 2)));
-        IndexBuild reindex = start();
+        Job reindex = start();
         Actor first = db.scheduler.background("tarn-build");
-        IndexBuild other = db.startBuild("K", false);
+        Job other = db.startBuild("K", false);
         Actor second = db.scheduler.background("tarn-build");
         for (long i = 0; i < 20 && !(reindex.isEnded() && other.isEnded()); i++) {
             (i % 2 == 0 ? first : second).proceed();
@@ -316,8 +316,8 @@ class ReindexTest {
             db.journal.acknowledgeAll();
             db.scheduler.runUntilIdle();
         }
-        assertEquals(BuildPhase.DONE, reindex.status().phase());
-        assertEquals(BuildPhase.DONE, other.status().phase());
+        assertEquals(JobPhase.DONE, reindex.status().phase());
+        assertEquals(JobPhase.DONE, other.status().phase());
         assertIndexMatchesRows();
         assertEquals(db.entries("I"), db.entries("K"));
         db.close();

@@ -18,7 +18,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.SimulatedCluster.Commit;
 import org.tarndb.txn.SimulatedCluster.Node;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.status.TransactionStatus;
 
 /** Runs random schedules of commits, elections, timeouts, transfers and power failures during a unique index build. */
@@ -33,13 +33,13 @@ class ReplicationModelTest {
     void outcomesMatchTheDataOnEveryNode(long seed) {
         Random random = new Random(seed);
         List<Commit> commits = new ArrayList<>();
-        try (SimulatedCluster cluster = new SimulatedCluster(BuildOptions.DEFAULT.withStepRows(2))) {
+        try (SimulatedCluster cluster = new SimulatedCluster(JobOptions.DEFAULT.withStepRows(2))) {
             int buildAt = random.nextInt(80);
             for (int i = 0; i < 80; i++) {
                 if (i == buildAt) {
                     TestDatabase db = cluster.leader().db;
                     cluster.leader()
-                            .client(() -> db.database.builds().start(db.table(), TestDatabase.indexOnB("I", true)));
+                            .client(() -> db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", true)));
                     cluster.replicate();
                 }
                 event(cluster, random, commits);

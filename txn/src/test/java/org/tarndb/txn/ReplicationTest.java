@@ -41,7 +41,7 @@ import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.history.VersionHistory;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.replica.Proposal;
 import org.tarndb.txn.status.TransactionStatus;
@@ -51,7 +51,7 @@ class ReplicationTest {
     private static final ObjectName BLOBS = new ObjectName("public", "blobs");
     private static final int MEGABYTE = 1 << 20;
 
-    private final SimulatedCluster cluster = new SimulatedCluster(BuildOptions.DEFAULT);
+    private final SimulatedCluster cluster = new SimulatedCluster(JobOptions.DEFAULT);
     private final Node first = cluster.nodes.get(0);
     private final Node second = cluster.nodes.get(1);
 
@@ -415,7 +415,7 @@ class ReplicationTest {
     void damagedRunSuspendsFollowerUntilItHasCopiedTheDatabase() {
         StorageOptions uncached = new StorageOptions(TableEngine.LSM, 1, 1);
         try (SimulatedCluster lsm =
-                new SimulatedCluster(DatabaseOptions.defaults().withStorage(uncached), BuildOptions.DEFAULT)) {
+                new SimulatedCluster(DatabaseOptions.defaults().withStorage(uncached), JobOptions.DEFAULT)) {
             lsm.write((db, transaction) -> transaction.execute(
                     "CREATE INDEX",
                     Cancellation.never(),
@@ -453,7 +453,7 @@ class ReplicationTest {
     void transferOfManySmallTablesFitsInMemtable() {
         StorageOptions storage = new StorageOptions(TableEngine.LSM, MEGABYTE, MEGABYTE);
         try (SimulatedCluster small =
-                new SimulatedCluster(DatabaseOptions.defaults().withStorage(storage), BuildOptions.DEFAULT)) {
+                new SimulatedCluster(DatabaseOptions.defaults().withStorage(storage), JobOptions.DEFAULT)) {
             Node leader = small.leader();
             for (int i = 0; i < 10; i++) {
                 ObjectName name = new ObjectName("public", "blobs" + i);

@@ -16,16 +16,16 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
 
 /** Tests that writing resumes after a lack of disk space or file descriptors, and that recovery agrees. */
 class ResourceShortageTest {
     private final SimulatedFileSystem files = new SimulatedFileSystem();
 
     private static TestDatabase open(SimulatedFileSystem disk, DatabaseOptions options) {
-        return TestDatabase.onFiles(1, disk, options, BuildOptions.DEFAULT, name -> false);
+        return TestDatabase.onFiles(1, disk, options, JobOptions.DEFAULT, name -> false);
     }
 
     private void fillDisk() {
@@ -91,7 +91,7 @@ class ResourceShortageTest {
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
     void commitPreparedDuringFailureIsRecoveredOnlyIfConfirmed(int journalSteps) {
         TestDatabase db = TestDatabase.onYieldingFiles(
-                1, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> name.startsWith("tarn journal"));
+                1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> name.startsWith("tarn journal"));
         db.load(1, 1);
         files.fail(Operation.WRITE, "**.journal", 0, 1, Fault.DISK_FULL);
         Call<?> first = insert(db, 2);
@@ -109,16 +109,16 @@ class ResourceShortageTest {
     @Test
     void indexBuildFinishesAfterSpaceIsFreed() {
         TestDatabase db = TestDatabase.onFiles(
-                1, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> name.startsWith("tarn-build"));
+                1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> name.startsWith("tarn-build"));
         db.load(1, 1);
-        IndexBuild build = db.startBuild("I", true);
+        Job build = db.startBuild("I", true);
         fillDisk();
         db.scheduler.background("tarn-build").release();
         settle(db);
         assertFalse(build.isEnded());
         files.clearFaults();
         settle(db);
-        assertEquals(BuildPhase.DONE, build.status().phase());
+        assertEquals(JobPhase.DONE, build.status().phase());
         db.close();
     }
 

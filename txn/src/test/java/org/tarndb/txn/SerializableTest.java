@@ -25,7 +25,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -38,7 +38,7 @@ class SerializableTest {
 
     private static final ObjectName INDEX = new ObjectName("public", "I");
 
-    private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
+    private final TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT);
 
     @AfterEach
     void close() {

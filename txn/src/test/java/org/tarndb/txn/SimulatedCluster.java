@@ -24,7 +24,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.commit.LogPosition;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.recovery.StateTransfer;
 import org.tarndb.txn.replica.Proposal;
 import org.tarndb.txn.replica.Replica;
@@ -41,16 +41,16 @@ final class SimulatedCluster implements AutoCloseable {
 
     final List<Node> nodes = new ArrayList<>();
     private final DatabaseOptions options;
-    private final BuildOptions buildOptions;
+    private final JobOptions buildOptions;
     private int commitIndex;
     private long term;
     private int leader;
 
-    SimulatedCluster(BuildOptions buildOptions) {
+    SimulatedCluster(JobOptions buildOptions) {
         this(DatabaseOptions.defaults(), buildOptions);
     }
 
-    SimulatedCluster(DatabaseOptions options, BuildOptions buildOptions) {
+    SimulatedCluster(DatabaseOptions options, JobOptions buildOptions) {
         this.options = options;
         this.buildOptions = buildOptions;
         UUID id = UUID.randomUUID();

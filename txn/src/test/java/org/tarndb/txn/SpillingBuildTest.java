@@ -26,10 +26,10 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.BuildStatus;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.Job;
 
 /** Tests builds whose sort spills to temporary files, including disk failures. */
 class SpillingBuildTest {
@@ -45,7 +45,7 @@ class SpillingBuildTest {
                 1,
                 files,
                 DatabaseOptions.defaults(),
-                BuildOptions.DEFAULT.withSortMemoryBytes(SORT_MEMORY_BYTES),
+                JobOptions.DEFAULT.withSortMemoryBytes(SORT_MEMORY_BYTES),
                 name -> false);
     }
 
@@ -69,8 +69,8 @@ class SpillingBuildTest {
                 .toList();
     }
 
-    private IndexBuild build(boolean unique) {
-        IndexBuild build = db.startBuild("I", unique);
+    private Job build(boolean unique) {
+        Job build = db.startBuild("I", unique);
         db.scheduler.runUntilIdle();
         assertTrue(build.isEnded());
         assertEquals(List.of(), temporaryFiles());
@@ -88,8 +88,8 @@ class SpillingBuildTest {
     @ValueSource(booleans = {false, true})
     void buildsCorrectIndexAfterSpilling(boolean unique) {
         load();
-        BuildStatus ended = build(unique).status();
-        assertEquals(BuildPhase.DONE, ended.phase());
+        JobStatus ended = build(unique).status();
+        assertEquals(JobPhase.DONE, ended.phase());
         assertTrue(ended.metrics().spilledBytes() >= ROWS * Long.BYTES, ended::toString);
         assertIndexMatchesRows();
     }
@@ -98,8 +98,8 @@ class SpillingBuildTest {
     void detectsDuplicateAmongSpilledEntries() {
         load();
         db.load(ROWS, 1_234L);
-        IndexBuild build = build(true);
-        assertEquals(BuildPhase.FAILED, build.status().phase());
+        Job build = build(true);
+        assertEquals(JobPhase.FAILED, build.status().phase());
         TarnException error = assertThrows(TarnException.class, () -> build.await(Cancellation.never()));
         assertEquals(ErrorCode.UNIQUE_VIOLATION, error.code());
         assertFalse(db.indexExists("I"));
@@ -110,8 +110,8 @@ class SpillingBuildTest {
     void fullDiskFailsOnlyTheBuild(int writesBeforeFault) {
         load();
         files.fail(Operation.WRITE, TEMPORARY + "/*", writesBeforeFault, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
-        IndexBuild build = build(true);
-        assertEquals(BuildPhase.FAILED, build.status().phase());
+        Job build = build(true);
+        assertEquals(JobPhase.FAILED, build.status().phase());
         TarnException error = assertThrows(TarnException.class, () -> build.await(Cancellation.never()));
         assertEquals(ErrorCode.DISK_FULL, error.code());
         assertFalse(db.indexExists("I"));
@@ -122,7 +122,7 @@ class SpillingBuildTest {
             transaction.commit();
         });
         files.clearFaults();
-        assertEquals(BuildPhase.DONE, build(true).status().phase());
+        assertEquals(JobPhase.DONE, build(true).status().phase());
         assertIndexMatchesRows();
     }
 
@@ -164,7 +164,7 @@ class SpillingBuildTest {
     void undeletableTemporaryFileOnlyCausesWarning() {
         load();
         files.fail(Operation.DELETE, TEMPORARY + "/*", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
-        assertEquals(BuildPhase.DONE, buildAllowingLeftovers("I").status().phase());
+        assertEquals(JobPhase.DONE, buildAllowingLeftovers("I").status().phase());
         assertIndexMatchesRows();
         assertNull(createIndex("J"));
         List<Path> leftovers = temporaryFiles();
@@ -176,7 +176,7 @@ class SpillingBuildTest {
         assertTrue(
                 db.database.recoveryWarnings().get(0).contains(leftovers.get(0).toString()),
                 db.database.recoveryWarnings()::toString);
-        assertEquals(BuildPhase.DONE, buildAllowingLeftovers("K").status().phase());
+        assertEquals(JobPhase.DONE, buildAllowingLeftovers("K").status().phase());
         files.clearFaults();
         close();
         db = open();
@@ -185,8 +185,8 @@ class SpillingBuildTest {
         assertIndexMatchesRows();
     }
 
-    private IndexBuild buildAllowingLeftovers(String name) {
-        IndexBuild build = db.startBuild(name, true);
+    private Job buildAllowingLeftovers(String name) {
+        Job build = db.startBuild(name, true);
         db.scheduler.runUntilIdle();
         assertTrue(build.isEnded());
         return build;

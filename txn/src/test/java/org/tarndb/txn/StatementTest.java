@@ -22,7 +22,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.RowCursor;
 
@@ -31,7 +31,7 @@ import org.tarndb.txn.view.RowCursor;
 class StatementTest {
     private static final ObjectName U = new ObjectName("public", "U");
 
-    private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
+    private final TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT);
 
     @AfterEach
     void close() {

@@ -16,15 +16,15 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.SimulatedCluster.Commit;
 import org.tarndb.txn.SimulatedCluster.Node;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.ManualBuild;
 
 /**
  * Repeats the limbo scenarios of {@link TarantoolScenariosTest} with a leader that steps down while its unique build is
  * ahead of the confirmed version. Any prefix of the prepared commits may survive, and any node may lead next.
  */
 class StepDownScenariosTest {
-    private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
+    private static final JobOptions ONE_ROW_STEPS = JobOptions.DEFAULT.withStepRows(1);
 
     /** Each case has the initial rows, then the prepared transactions. {@code a:b} writes a row, {@code a:} deletes it. */
     @ParameterizedTest
@@ -65,7 +65,7 @@ class StepDownScenariosTest {
         Node leader = cluster.leader();
         TestDatabase db = leader.db;
         db.scheduler.holdFutureActors(thread -> thread.startsWith("tarn-build"));
-        leader.client(() -> db.database.builds().start(db.table(), TestDatabase.indexOnB("I", true)));
+        leader.client(() -> db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", true)));
         cluster.replicate();
         new ManualBuild(db, BuildFixture.INDEX, ONE_ROW_STEPS).step();
         List<Commit> commits = new ArrayList<>();

@@ -3,9 +3,9 @@ package org.tarndb.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.COMPLETE;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.PREPARED;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.WAIT;
+import static org.tarndb.txn.job.ManualBuild.Outcome.COMPLETE;
+import static org.tarndb.txn.job.ManualBuild.Outcome.PREPARED;
+import static org.tarndb.txn.job.ManualBuild.Outcome.WAIT;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +16,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.BuildFixture.Writer;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobPhase;
 
 /**
  * Replays the schedules that broke online index builds in Tarantool, as collected for its RFC "Index Build 4.x". The
@@ -154,7 +154,7 @@ class TarantoolScenariosTest {
             fixture.step(WAIT);
             fixture.runBuild();
             assertEquals(
-                    BuildPhase.WAITING_FOR_DUPLICATE, fixture.build().status().phase());
+                    JobPhase.WAITING_FOR_DUPLICATE, fixture.build().status().phase());
             if (confirmed) {
                 writer.confirm();
                 fixture.finishWithDuplicate(2);

@@ -39,8 +39,8 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.replica.ReplicatedLog;
 
@@ -59,16 +59,16 @@ public final class TestDatabase implements AutoCloseable {
     /** A hook that runs whenever a database thread reads the monotonic clock. Tests use it to suspend the thread. */
     public volatile Runnable onClock = () -> {};
 
-    public TestDatabase(long seed, BuildOptions buildOptions) {
+    public TestDatabase(long seed, JobOptions buildOptions) {
         this(seed, DatabaseOptions.defaults(), buildOptions);
     }
 
-    public TestDatabase(long seed, DatabaseOptions options, BuildOptions buildOptions) {
+    public TestDatabase(long seed, DatabaseOptions options, JobOptions buildOptions) {
         this(seed, options, buildOptions, table(INTEGER_B));
     }
 
     /** Creates a database with a controlled journal and a custom definition of table T. */
-    public TestDatabase(long seed, DatabaseOptions options, BuildOptions buildOptions, TableSpec table) {
+    public TestDatabase(long seed, DatabaseOptions options, JobOptions buildOptions, TableSpec table) {
         scheduler = new DeterministicScheduler(seed);
         database = Database.withJournal(
                 "test",
@@ -79,7 +79,7 @@ public final class TestDatabase implements AutoCloseable {
         createTable(table);
     }
 
-    private TestDatabase(long seed, FileSystem files, DatabaseOptions options, BuildOptions buildOptions) {
+    private TestDatabase(long seed, FileSystem files, DatabaseOptions options, JobOptions buildOptions) {
         scheduler = new DeterministicScheduler(seed);
         database = Database.withJournal(
                 "test", env(withTemporaryDirectory(files)), withFixedMemtableSize(options), buildOptions, journal);
@@ -88,7 +88,7 @@ public final class TestDatabase implements AutoCloseable {
 
     /** Creates a database with a controlled journal that writes backups to {@code files}. */
     static TestDatabase withBackups(
-            long seed, SimulatedFileSystem files, DatabaseOptions options, BuildOptions buildOptions) {
+            long seed, SimulatedFileSystem files, DatabaseOptions options, JobOptions buildOptions) {
         return new TestDatabase(seed, files, options, buildOptions);
     }
 
@@ -105,7 +105,7 @@ public final class TestDatabase implements AutoCloseable {
             SimulatedFileSystem files,
             boolean yielding,
             DatabaseOptions options,
-            BuildOptions buildOptions,
+            JobOptions buildOptions,
             Predicate<String> heldThreads) {
         scheduler = new DeterministicScheduler(seed);
         scheduler.holdFutureActors(heldThreads);
@@ -122,7 +122,7 @@ public final class TestDatabase implements AutoCloseable {
             long seed,
             SimulatedFileSystem files,
             DatabaseOptions options,
-            BuildOptions buildOptions,
+            JobOptions buildOptions,
             Predicate<String> heldThreads) {
         return onFiles(seed, files, options, buildOptions, heldThreads, table(INTEGER_B));
     }
@@ -132,7 +132,7 @@ public final class TestDatabase implements AutoCloseable {
             long seed,
             SimulatedFileSystem files,
             DatabaseOptions options,
-            BuildOptions buildOptions,
+            JobOptions buildOptions,
             Predicate<String> heldThreads,
             TableSpec table) {
         return withTable(new TestDatabase(seed, files, false, options, buildOptions, heldThreads), table);
@@ -143,7 +143,7 @@ public final class TestDatabase implements AutoCloseable {
             long seed,
             SimulatedFileSystem files,
             DatabaseOptions options,
-            BuildOptions buildOptions,
+            JobOptions buildOptions,
             Predicate<String> heldThreads) {
         return onYieldingFiles(seed, files, options, buildOptions, heldThreads, table(INTEGER_B));
     }
@@ -153,14 +153,14 @@ public final class TestDatabase implements AutoCloseable {
             long seed,
             SimulatedFileSystem files,
             DatabaseOptions options,
-            BuildOptions buildOptions,
+            JobOptions buildOptions,
             Predicate<String> heldThreads,
             TableSpec table) {
         return withTable(new TestDatabase(seed, files, true, options, buildOptions, heldThreads), table);
     }
 
     /** Opens a cluster node without creating table T. */
-    TestDatabase(SimulatedFileSystem files, DatabaseOptions options, BuildOptions buildOptions, ReplicatedLog log) {
+    TestDatabase(SimulatedFileSystem files, DatabaseOptions options, JobOptions buildOptions, ReplicatedLog log) {
         scheduler = new DeterministicScheduler(1);
         database = Database.open(DIRECTORY, env(files), withFixedMemtableSize(options), buildOptions, log);
     }
@@ -295,9 +295,9 @@ public final class TestDatabase implements AutoCloseable {
     }
 
     /** Registers an online build of an index on B. The build advances when the scheduler runs its thread. */
-    public IndexBuild startBuild(String name, boolean unique) {
-        IndexBuild[] build = new IndexBuild[1];
-        run("register " + name, () -> build[0] = database.builds().start(table(), indexOnB(name, unique)));
+    public Job startBuild(String name, boolean unique) {
+        Job[] build = new Job[1];
+        run("register " + name, () -> build[0] = database.jobs().start(table(), indexOnB(name, unique)));
         return build[0];
     }
 

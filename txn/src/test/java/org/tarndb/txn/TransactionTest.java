@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
 
 class TransactionTest {
-    private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT.withStepRows(1));
+    private final TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT.withStepRows(1));
 
     @AfterEach
     void close() {
@@ -75,11 +75,11 @@ class TransactionTest {
     @Test
     void buildsIndexOnIdleTable() {
         db.load(1, 10, 2, 20, 3, 30);
-        IndexBuild build = db.startBuild("I", true);
+        Job build = db.startBuild("I", true);
         db.scheduler.runUntilIdle();
         db.journal.acknowledgeAll();
         db.scheduler.runUntilIdle();
-        assertEquals(BuildPhase.DONE, build.status().phase());
+        assertEquals(JobPhase.DONE, build.status().phase());
         assertEquals(Set.of("(10, 1)", "(20, 2)", "(30, 3)"), db.entries("I"));
         db.checkNoLeaks();
     }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.PREPARED;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.RETRY;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.UNCOMPUTABLE_KEY;
-import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.WAIT;
+import static org.tarndb.txn.job.ManualBuild.Outcome.PREPARED;
+import static org.tarndb.txn.job.ManualBuild.Outcome.RETRY;
+import static org.tarndb.txn.job.ManualBuild.Outcome.UNCOMPUTABLE_KEY;
+import static org.tarndb.txn.job.ManualBuild.Outcome.WAIT;
 
 import java.util.Collections;
 import java.util.List;
@@ -29,8 +29,8 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
 
 /**
  * Tests builds and writers that encounter a row for which an index expression fails. The expression divides by column
@@ -52,7 +52,7 @@ class UncomputableKeysTest {
     }
 
     private static void assertBuildFails(BuildFixture fixture, int a) {
-        fixture.finishWith(BuildPhase.FAILED);
+        fixture.finishWith(JobPhase.FAILED);
         String error = fixture.build().status().error();
         assertNotNull(error);
         assertTrue(
@@ -89,7 +89,7 @@ class UncomputableKeysTest {
     void tableCheckReportsInvalidRow(Kind kind) {
         try (BuildFixture fixture = new BuildFixture(1, 1)) {
             fixture.start(kind.spec());
-            fixture.finishWith(BuildPhase.DONE);
+            fixture.finishWith(JobPhase.DONE);
             TestDatabase db = fixture.db;
             DatabaseVersion version = db.database.confirmedVersion();
             TableVersion data = Objects.requireNonNull(version.table(db.table().id()));
@@ -111,7 +111,7 @@ class UncomputableKeysTest {
             fixture.start(kind.spec());
             fixture.runSteps(1);
             fixture.writer().update(2, 5L).delete(3).prepare().confirm();
-            fixture.finishWith(BuildPhase.DONE);
+            fixture.finishWith(JobPhase.DONE);
             assertEquals(
                     kind == Kind.PREDICATE ? Set.of("(1, 1)", "(5, 2)") : Set.of("(10, 1)", "(2, 2)"),
                     fixture.db.entries(BuildFixture.INDEX.name()));
@@ -121,13 +121,13 @@ class UncomputableKeysTest {
     /** The step still scans the old row, because it reads the version in which it started. */
     @Test
     void retriesWhenRowIsRepairedDuringStep() {
-        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT.withStepRows(2), 1, 1, 2, 0)) {
+        try (BuildFixture fixture = new BuildFixture(JobOptions.DEFAULT.withStepRows(2), 1, 1, 2, 0)) {
             fixture.start(Kind.KEY.spec());
             assertEquals(
                     RETRY,
                     fixture.stepWhile(
                             () -> fixture.writer().update(2, 5L).prepare().confirm()));
-            fixture.finishWith(BuildPhase.DONE);
+            fixture.finishWith(JobPhase.DONE);
         }
     }
 
@@ -144,7 +144,7 @@ class UncomputableKeysTest {
                 assertBuildFails(fixture, 2);
             } else {
                 writer.failJournalWrite();
-                fixture.finishWith(BuildPhase.DONE);
+                fixture.finishWith(JobPhase.DONE);
                 assertEquals(Set.of("(10, 1)", "(5, 2)"), fixture.db.entries(BuildFixture.INDEX.name()));
             }
         }
@@ -160,7 +160,7 @@ class UncomputableKeysTest {
             fixture.step(PREPARED);
             if (confirmed) {
                 writer.confirm();
-                fixture.finishWith(BuildPhase.DONE);
+                fixture.finishWith(JobPhase.DONE);
             } else {
                 writer.failJournalWrite();
                 fixture.step(UNCOMPUTABLE_KEY);
@@ -193,7 +193,7 @@ class UncomputableKeysTest {
             assertRejected(fixture, writer, () -> fixture.db.update(writer.transaction, 1, 0L));
             assertRejected(fixture, writer, () -> fixture.db.update(writer.transaction, 5, 0L));
             writer.insert(3, 3L).prepare().confirm();
-            fixture.finishWith(BuildPhase.DONE);
+            fixture.finishWith(JobPhase.DONE);
             fixture.assertRows(1, 1, 3, 3, 5, 5);
             Writer later = fixture.writer();
             assertRejected(fixture, later, () -> fixture.db.insert(later.transaction, 9, 0L));
@@ -214,7 +214,7 @@ class UncomputableKeysTest {
             left.assertPrepareFails(ErrorCode.DIVISION_BY_ZERO);
             right.assertPrepareFails(ErrorCode.DIVISION_BY_ZERO);
             resolved.confirm();
-            fixture.finishWith(BuildPhase.DONE);
+            fixture.finishWith(JobPhase.DONE);
             fixture.assertRows(1, 1, 2, 2, 8, 8);
         }
     }
@@ -228,7 +228,7 @@ class UncomputableKeysTest {
             Writer writer = fixture.writer().update(5, 5L).delete(6).prepare();
             if (confirmed) {
                 writer.confirm();
-                fixture.finishWith(BuildPhase.DONE);
+                fixture.finishWith(JobPhase.DONE);
                 fixture.assertRows(1, 1, 5, 5);
             } else {
                 writer.failJournalWrite();
@@ -245,7 +245,7 @@ class UncomputableKeysTest {
             fixture.start(Kind.UNIQUE_KEY.spec(), old);
             fixture.writer().insert(8, 5L).prepare();
             old.failJournalWrite();
-            fixture.finishWith(BuildPhase.DONE);
+            fixture.finishWith(JobPhase.DONE);
         }
     }
 

@@ -21,7 +21,7 @@ import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.commit.LimboEntry;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /**
  * A simulated journal with group commit whose syncs fail on demand. It stores no data. Unlike the file journal, it
@@ -53,7 +53,7 @@ final class FaultyJournal implements Journal {
             // The journal is created before the database that it inspects.
             AtomicReference<Database> holder = new AtomicReference<>();
             Journal journal = new FaultyJournal(() -> injector.shouldFail(hasPendingBuildStep(holder.get())));
-            Database database = Database.withJournal(url, Env.system(), options, BuildOptions.DEFAULT, journal);
+            Database database = Database.withJournal(url, Env.system(), options, JobOptions.DEFAULT, journal);
             holder.set(database);
             return database;
         });

@@ -24,7 +24,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.txn.Database;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.Job;
 
 /**
  * The authorization rules of DDL and utility statements. Each throws INSUFFICIENT_PRIVILEGE if it denies a statement.
@@ -122,7 +122,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
     }
 
     private void requireOwnerOfBuild(ObjectName name) {
-        IndexBuild build = database.builds().find(name);
+        Job build = database.jobs().find(name);
         if (build != null) {
             user.requireOwner(ObjectAddress.table(build.index().tableId()));
         }

@@ -16,7 +16,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
-import org.tarndb.txn.indexbuild.BuildStatus;
+import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
@@ -55,9 +55,9 @@ final class CommandSession implements SessionControl {
         return this::reportProgress;
     }
 
-    private void reportProgress(BuildStatus status) {
+    private void reportProgress(JobStatus status) {
 
-        BuildStatus.Metrics metrics = status.metrics();
+        JobStatus.Metrics metrics = status.metrics();
         IndexBuildProgress report = new IndexBuildProgress(
                 status.table().schema(),
                 status.table().name(),

@@ -34,9 +34,9 @@ import org.tarndb.txn.TransactionInfo;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.cluster.NodeStatus;
 import org.tarndb.txn.commit.LimboEntry;
-import org.tarndb.txn.indexbuild.BuildSettings;
-import org.tarndb.txn.indexbuild.BuildStatus;
-import org.tarndb.txn.indexbuild.NodeProgress;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.NodeProgress;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.snapshot.PublicationStatus;
 import org.tarndb.txn.snapshot.RunStatus;
@@ -64,7 +64,7 @@ final class MonitoringViews {
 
     List<VirtualTable> all() {
         return List.of(
-                indexBuilds(),
+                jobs(),
                 indexBuildNodes(),
                 publications(),
                 publicationRuns(),
@@ -298,7 +298,7 @@ final class MonitoringViews {
     }
 
     /** Creates the view of running and recently finished online builds. */
-    private VirtualTable indexBuilds() {
+    private VirtualTable jobs() {
         List<Column> columns = List.of(
                 bigint("id"),
                 text("table_schema"),
@@ -330,7 +330,7 @@ final class MonitoringViews {
         return new VirtualTable("tarn_index_builds", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
-                database.builds().statuses().stream()
+                database.jobs().statuses().stream()
                         .filter(status ->
                                 InformationSchema.authorizer(context).owns(ObjectAddress.table(status.tableId())))
                         .forEach(status -> rows.add(indexBuildRow(status)));
@@ -352,8 +352,8 @@ final class MonitoringViews {
         return new VirtualTable("tarn_index_build_nodes", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
-                List<NodeProgress> nodes = database.builds().nodeProgress();
-                for (BuildStatus build : database.builds().statuses()) {
+                List<NodeProgress> nodes = database.jobs().nodeProgress();
+                for (JobStatus build : database.jobs().statuses()) {
                     if (InformationSchema.authorizer(context).owns(ObjectAddress.table(build.tableId()))) {
                         nodes.stream()
                                 .filter(node -> node.indexId() == build.indexId())
@@ -365,7 +365,7 @@ final class MonitoringViews {
         });
     }
 
-    private static @Nullable Object[] nodeRow(BuildStatus build, NodeProgress node) {
+    private static @Nullable Object[] nodeRow(JobStatus build, NodeProgress node) {
         return row(
                 node.indexId(),
                 build.indexName(),
@@ -376,9 +376,9 @@ final class MonitoringViews {
                 yesNo(node.built()));
     }
 
-    private static @Nullable Object[] indexBuildRow(BuildStatus status) {
-        BuildStatus.Metrics progress = status.metrics();
-        BuildSettings settings = status.settings();
+    private static @Nullable Object[] indexBuildRow(JobStatus status) {
+        JobStatus.Metrics progress = status.metrics();
+        JobSettings settings = status.settings();
         TarnException failure = status.failure();
         return new @Nullable Object[] {
             status.indexId(),

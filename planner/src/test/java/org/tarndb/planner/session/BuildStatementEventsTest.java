@@ -25,7 +25,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /**
  * Tests every way of ending a waiting CREATE INDEX ONLINE statement in every stage of its build. Where the build waits
@@ -67,7 +67,7 @@ class BuildStatementEventsTest {
     private final ControlledJournal journal = new ControlledJournal();
     private final InMemoryDatabase db = new InMemoryDatabase(
             Database.withJournal(
-                    "test", InMemoryDatabase.env(scheduler), DatabaseOptions.defaults(), BuildOptions.DEFAULT, journal),
+                    "test", InMemoryDatabase.env(scheduler), DatabaseOptions.defaults(), JobOptions.DEFAULT, journal),
             SqlEngine.PlanningPath.SIMPLE_FIRST);
     private final Client client = db.connect();
     private final Client creator = db.connect();
@@ -251,7 +251,7 @@ class BuildStatementEventsTest {
         Call<?> create = create("");
         assertTrue(create.isBlocked());
         assertEquals(
-                List.of(), db.database().builds().statuses(), "the build must not start before the ALTER is decided");
+                List.of(), db.database().jobs().statuses(), "the build must not start before the ALTER is decided");
         decide(confirmed);
         create.result();
         IndexDef index = db.database().confirmed().catalog().index(new ObjectName("public", "i"));

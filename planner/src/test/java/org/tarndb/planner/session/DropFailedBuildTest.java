@@ -17,8 +17,8 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
 
 /** Tests DROP INDEX racing with a build that is already failing. */
 class DropFailedBuildTest {
@@ -78,7 +78,7 @@ class DropFailedBuildTest {
                         "drop",
                         InMemoryDatabase.env(scheduler),
                         DatabaseOptions.defaults(),
-                        BuildOptions.DEFAULT,
+                        JobOptions.DEFAULT,
                         journal);
                 SqlEngine engine = new SqlEngine(database, () -> {}, SqlEngine.PlanningPath.SIMPLE_FIRST);
                 Client client = new Client(engine);
@@ -100,7 +100,7 @@ class DropFailedBuildTest {
             scheduler.runUntilIdle();
             drop.result();
             assertNull(database.confirmed().catalog().index(new ObjectName("public", "i")));
-            assertEquals(BuildPhase.FAILED, database.builds().statuses().get(0).phase());
+            assertEquals(JobPhase.FAILED, database.jobs().statuses().get(0).phase());
             client.fails(ErrorCode.UNDEFINED_OBJECT, "DROP INDEX i");
             scheduler.holdFutureActors(name -> false);
         }

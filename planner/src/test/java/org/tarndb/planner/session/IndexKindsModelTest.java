@@ -215,7 +215,7 @@ class IndexKindsModelTest {
                     IndexDef index = index(kind);
                     assertTrue(
                             index == null || index.isActive(),
-                            () -> db.database().builds().statuses().toString());
+                            () -> db.database().jobs().statuses().toString());
                 }
             } else if (event < 28) {
                 build(KINDS.get(random.nextInt(KINDS.size())));

@@ -25,7 +25,7 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.TestStorage;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /**
  * Runs migrations against writers under random schedules, and compares the results with two models that know nothing of
@@ -137,7 +137,7 @@ class MigrationModelTest {
                                 "migrations",
                                 InMemoryDatabase.env(scheduler),
                                 TestStorage.forSeed(seed).options(),
-                                BuildOptions.DEFAULT,
+                                JobOptions.DEFAULT,
                                 journal),
                         SqlEngine.PlanningPath.SIMPLE_FIRST);
                 Client admin = db.connect();

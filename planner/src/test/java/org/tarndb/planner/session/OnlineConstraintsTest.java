@@ -16,7 +16,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobPhase;
 
 /** Tests ADD CONSTRAINT ... ONLINE, REINDEX, and DDL on a table while one of its indexes is being built. */
 class OnlineConstraintsTest {
@@ -63,8 +63,8 @@ class OnlineConstraintsTest {
         }
     }
 
-    private BuildPhase phase() {
-        var statuses = db.database().builds().statuses();
+    private JobPhase phase() {
+        var statuses = db.database().jobs().statuses();
         return statuses.get(statuses.size() - 1).phase();
     }
 
@@ -146,7 +146,7 @@ class OnlineConstraintsTest {
         scheduler.runUntilIdle();
         assertEquals(
                 ErrorCode.QUERY_CANCELED, adding.failure(TarnException.class).code());
-        assertEquals(BuildPhase.CANCELED, phase());
+        assertEquals(JobPhase.CANCELED, phase());
         assertEquals("[[t_pkey, PRIMARY KEY]]", constraints());
         assertConsistent("t");
     }
@@ -168,7 +168,7 @@ class OnlineConstraintsTest {
         Call<Long> drop = other.call(() -> otherClient.run("ALTER TABLE t DROP CONSTRAINT c"));
         runBuild();
         drop.result();
-        assertEquals(BuildPhase.CANCELED, phase());
+        assertEquals(JobPhase.CANCELED, phase());
         client.fails(ErrorCode.UNDEFINED_OBJECT, "ALTER TABLE t DROP CONSTRAINT c");
         client.run("INSERT INTO t VALUES (4, 20, 4, 'd'), (5, 99, 5, 'e')");
     }
@@ -193,7 +193,7 @@ class OnlineConstraintsTest {
         client.run(drop);
         client.run("COMMIT");
         runBuild();
-        assertEquals(BuildPhase.CANCELED, phase());
+        assertEquals(JobPhase.CANCELED, phase());
     }
 
     @ParameterizedTest
@@ -215,7 +215,7 @@ class OnlineConstraintsTest {
         client.run("UPDATE tt SET vv = 30 WHERE id = 3 AND FALSE");
         runBuild();
         building.result();
-        assertEquals(BuildPhase.DONE, phase());
+        assertEquals(JobPhase.DONE, phase());
         assertConsistent("tt");
     }
 
@@ -241,7 +241,7 @@ class OnlineConstraintsTest {
         client.run("INSERT INTO t VALUES (7, 10, 1, 'a')");
         runBuild();
         building.result();
-        assertEquals(BuildPhase.DONE, phase());
+        assertEquals(JobPhase.DONE, phase());
         assertConsistent("t");
     }
 
@@ -320,7 +320,7 @@ class OnlineConstraintsTest {
         client.run("UPDATE t SET v = 10 WHERE v > 70");
         runBuild();
         adding.result();
-        assertEquals(BuildPhase.DONE, phase());
+        assertEquals(JobPhase.DONE, phase());
         client.fails(ErrorCode.FOREIGN_KEY_VIOLATION, "UPDATE t SET id = 41, v = 79 WHERE id = 40");
     }
 
@@ -343,7 +343,7 @@ class OnlineConstraintsTest {
         client.run("CREATE INDEX i ON t (v)");
         client.run("CREATE UNIQUE INDEX j ON t (w DESC)");
         Call<Long> all = startBlocked("REINDEX TABLE t ONLINE WITH (max_rows_per_second = 1000000)");
-        assertEquals(2, db.database().builds().statuses().size());
+        assertEquals(2, db.database().jobs().statuses().size());
         client.fails(ErrorCode.OBJECT_IN_USE, "REINDEX INDEX i ONLINE");
         client.run("INSERT INTO t VALUES (4, 30, 4, 'd')");
         assertEquals(
@@ -351,7 +351,7 @@ class OnlineConstraintsTest {
                 client.text(
                         "SELECT index_name FROM information_schema.indexes WHERE table_name = 't' AND is_primary = 'NO'"
                                 + " ORDER BY 1"));
-        for (var status : db.database().builds().statuses()) {
+        for (var status : db.database().jobs().statuses()) {
             scheduler.background("build-" + status.indexName()).release();
         }
         scheduler.runUntilIdle();
@@ -386,12 +386,12 @@ class OnlineConstraintsTest {
         client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (v) REFERENCES p ONLINE NOWAIT");
         client.run("CREATE INDEX x ON t (x) ONLINE NOWAIT");
         client.run("INSERT INTO t VALUES (4, 30, 4, 'd')");
-        for (var status : db.database().builds().statuses()) {
+        for (var status : db.database().jobs().statuses()) {
             scheduler.background("build-" + status.indexName()).release();
         }
         scheduler.runUntilIdle();
-        for (var status : db.database().builds().statuses()) {
-            assertEquals(BuildPhase.DONE, status.phase(), () -> status.indexName() + ": " + status.error());
+        for (var status : db.database().jobs().statuses()) {
+            assertEquals(JobPhase.DONE, status.phase(), () -> status.indexName() + ": " + status.error());
         }
         assertEquals("[[c, UNIQUE], [f, FOREIGN KEY], [t_pkey, PRIMARY KEY]]", constraints());
         assertConsistent("t");
@@ -404,7 +404,7 @@ class OnlineConstraintsTest {
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "ALTER TABLE p DROP CONSTRAINT p_pkey");
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "ALTER TABLE p DROP COLUMN id");
         runBuild();
-        assertEquals(BuildPhase.DONE, phase());
+        assertEquals(JobPhase.DONE, phase());
         client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "TRUNCATE p");
     }
 }

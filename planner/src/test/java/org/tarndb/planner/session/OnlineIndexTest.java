@@ -24,7 +24,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobPhase;
 
 /** Tests when CREATE INDEX ... ONLINE waits, and which events end the wait or the build. */
 class OnlineIndexTest {
@@ -109,12 +109,12 @@ class OnlineIndexTest {
         assertEquals(
                 ErrorCode.QUERY_CANCELED, create.failure(TarnException.class).code());
         assertNull(index());
-        assertPhase(BuildPhase.CANCELED);
+        assertPhase(JobPhase.CANCELED);
         assertConsistent();
     }
 
-    private void assertPhase(BuildPhase phase) {
-        var statuses = db.database().builds().statuses();
+    private void assertPhase(JobPhase phase) {
+        var statuses = db.database().jobs().statuses();
         assertEquals(phase, statuses.get(statuses.size() - 1).phase());
     }
 
@@ -234,7 +234,7 @@ class OnlineIndexTest {
         assertTrue(cancel.isBlocked(), "should wait for the build to clean up");
         runBuild();
         cancel.result();
-        assertPhase(BuildPhase.CANCELED);
+        assertPhase(JobPhase.CANCELED);
         assertNull(db.database().confirmed().catalog().index(new ObjectName("public", "j")));
     }
 

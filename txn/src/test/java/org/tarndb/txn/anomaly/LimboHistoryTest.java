@@ -18,7 +18,7 @@ import org.tarndb.txn.Drops;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.Transaction;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
@@ -57,7 +57,7 @@ class LimboHistoryTest {
             this.seed = seed;
             this.level = level;
             this.random = new Random(seed);
-            this.db = new TestDatabase(seed, TestStorage.forSeed(seed).options(), BuildOptions.DEFAULT);
+            this.db = new TestDatabase(seed, TestStorage.forSeed(seed).options(), JobOptions.DEFAULT);
             this.lists = new ListTable(db, LISTS);
         }
 
@@ -142,7 +142,7 @@ class LimboHistoryTest {
             for (int i = 0; i < 3; i++) {
                 try {
                     db.database
-                            .builds()
+                            .jobs()
                             .start(lists.table(), ListTable.index("i", i % 2 == 0))
                             .await(Cancellation.never());
                 } catch (TarnException e) {

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.TestDatabase;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.ManualBuild;
-import org.tarndb.txn.indexbuild.ManualBuild.Outcome;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.ManualBuild;
+import org.tarndb.txn.job.ManualBuild.Outcome;
 
 /**
  * A driver that applies build events to the database and the model. The test runs the steps itself, then hands over to
@@ -26,9 +26,9 @@ final class BuildDriver {
     private final ManualBuild manualBuild;
     private final ModelBuild model;
     private @Nullable Actor registrar;
-    private @Nullable Call<IndexBuild> registering;
+    private @Nullable Call<Job> registering;
 
-    BuildDriver(Simulation simulation, TableSetup setup, BuildOptions options) {
+    BuildDriver(Simulation simulation, TableSetup setup, JobOptions options) {
         this.simulation = simulation;
         this.setup = setup;
         this.db = simulation.db();
@@ -45,7 +45,7 @@ final class BuildDriver {
         registrar = db.scheduler.actor("CREATE INDEX");
         registrar.hold();
         registering = registrar.call(() ->
-                db.database.builds().start(db.table(), setup.kind().spec(Simulation.INDEX.name(), setup.unique())));
+                db.database.jobs().start(db.table(), setup.kind().spec(Simulation.INDEX.name(), setup.unique())));
         model.register();
     }
 
@@ -114,8 +114,8 @@ final class BuildDriver {
         });
     }
 
-    private void ifActive(Consumer<IndexBuild> action) {
-        Call<IndexBuild> started = registering;
+    private void ifActive(Consumer<Job> action) {
+        Call<Job> started = registering;
         if (started != null && started.isDone() && model.finalPhase() == null) {
             action.accept(started.result());
         }
@@ -133,18 +133,18 @@ final class BuildDriver {
     }
 
     void check() {
-        Call<IndexBuild> started = registering;
+        Call<Job> started = registering;
         if (started == null) {
             return;
         }
         assertEquals(model.isRegistered(), started.isDone(), () -> "registration state must match the model: " + model);
         if (started.isDone()) {
-            IndexBuild real = started.result();
+            Job real = started.result();
             assertEquals(model.finalPhase() != null, real.isEnded(), () -> model + ", but: " + real.status());
             if (model.finalPhase() != null) {
                 assertEquals(model.finalPhase(), real.status().phase(), () -> String.valueOf(real.status()));
             }
-            boolean failed = real.status().phase() == BuildPhase.FAILED;
+            boolean failed = real.status().phase() == JobPhase.FAILED;
             assertTrue(
                     !failed || simulation.checker().duplicateSeen(),
                     () -> "build failed without a confirmed duplicate: " + real.status());
@@ -157,7 +157,7 @@ final class BuildDriver {
     }
 
     @Nullable
-    BuildPhase finalPhase() {
+    JobPhase finalPhase() {
         return model.finalPhase();
     }
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobPhase;
 
 /**
  * Cancels or pauses a build, or drops its table or index, after each build event and interleaved with one writer. The
@@ -51,7 +51,7 @@ class BuildLifecycleMatrixTest {
                             simulation -> outcome.begin(simulation, "T"),
                             simulation -> {
                                 checkWriter(simulation, outcome, change);
-                                assertEquals(BuildPhase.DONE, simulation.finalBuildPhase());
+                                assertEquals(JobPhase.DONE, simulation.finalBuildPhase());
                             });
         }
     }
@@ -70,8 +70,8 @@ class BuildLifecycleMatrixTest {
                                 78,
                                 simulation -> outcome.begin(simulation, "T"),
                                 simulation -> {
-                                    BuildPhase end = simulation.finalBuildPhase();
-                                    assertTrue(end == null || end == BuildPhase.DONE || end == BuildPhase.CANCELED);
+                                    JobPhase end = simulation.finalBuildPhase();
+                                    assertTrue(end == null || end == JobPhase.DONE || end == JobPhase.CANCELED);
                                 });
             }
         }
@@ -92,7 +92,7 @@ class BuildLifecycleMatrixTest {
                             simulation -> outcome.begin(simulation, "T"),
                             simulation -> {
                                 checkWriter(simulation, outcome, change);
-                                assertEquals(BuildPhase.DONE, simulation.finalBuildPhase());
+                                assertEquals(JobPhase.DONE, simulation.finalBuildPhase());
                             });
         }
     }

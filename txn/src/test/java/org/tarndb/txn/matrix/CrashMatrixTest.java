@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.testkit.Sweep;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.matrix.CrashSimulation.BuildStage;
 import org.tarndb.txn.matrix.CrashSimulation.WriterStage;
 
@@ -66,10 +66,10 @@ class CrashMatrixTest {
                 case RECORD_BEING_WRITTEN -> assertTrue(found.equals(before) || found.equals(after), found::toString);
                 default -> assertEquals(before, found);
             }
-            BuildPhase end = simulation.finish();
+            JobPhase end = simulation.finish();
             if (build != BuildStage.NOT_STARTED) {
                 boolean isDuplicate = found.values().stream().distinct().count() < found.size();
-                assertEquals(isDuplicate ? BuildPhase.FAILED : BuildPhase.DONE, end);
+                assertEquals(isDuplicate ? JobPhase.FAILED : JobPhase.DONE, end);
             }
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(name + ": " + e.getMessage(), e);

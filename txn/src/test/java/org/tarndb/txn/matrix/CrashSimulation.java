@@ -21,10 +21,10 @@ import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.Transaction;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.ManualBuild;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -62,7 +62,7 @@ final class CrashSimulation implements AutoCloseable {
 
     private static final Predicate<String> HELD_THREADS =
             name -> name.startsWith("tarn-build") || name.startsWith("tarn journal");
-    private static final BuildOptions TWO_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(2);
+    private static final JobOptions TWO_ROW_STEPS = JobOptions.DEFAULT.withStepRows(2);
 
     private final long seed;
     private SimulatedFileSystem files = new SimulatedFileSystem();
@@ -98,10 +98,10 @@ final class CrashSimulation implements AutoCloseable {
             reached = BuildStage.values()[reached.ordinal() + 1];
             switch (reached) {
                 case REGISTERED -> {
-                    Call<IndexBuild> start = db.scheduler
+                    Call<Job> start = db.scheduler
                             .actor("CREATE INDEX")
                             .call(() -> db.database
-                                    .builds()
+                                    .jobs()
                                     .start(db.table(), KeyKind.PLAIN.spec(Simulation.INDEX.name(), true)));
                     journal().proceed();
                     db.scheduler.runUntilIdle();
@@ -206,8 +206,8 @@ final class CrashSimulation implements AutoCloseable {
 
     /** Finishes the resumed build, verifies the index and returns the final phase, or null if there was no build. */
     @Nullable
-    BuildPhase finish() {
-        IndexBuild build = db.database.builds().find(Simulation.INDEX);
+    JobPhase finish() {
+        Job build = db.database.jobs().find(Simulation.INDEX);
         journal().release();
         if (build != null) {
             db.scheduler.background("tarn-build").release();
@@ -226,7 +226,7 @@ final class CrashSimulation implements AutoCloseable {
         }
         db.checkNoLeaks();
         return build == null
-                ? (index == null ? null : BuildPhase.DONE)
+                ? (index == null ? null : JobPhase.DONE)
                 : build.status().phase();
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobPhase;
 
 /**
  * Interleaves a unique index build with one writer that creates or removes a duplicate key. The prefixes D1 to D11
@@ -83,15 +83,15 @@ class DuplicateMatrixTest {
         List<Long> keys = new ArrayList<>(new TreeMap<>(rows).values());
         keys.removeIf(key -> key == null);
         boolean duplicate = keys.stream().distinct().count() < keys.size();
-        BuildPhase end = simulation.finalBuildPhase();
-        assertTrue(end == BuildPhase.DONE || end == BuildPhase.FAILED, () -> "unexpected final phase: " + end);
+        JobPhase end = simulation.finalBuildPhase();
+        assertTrue(end == JobPhase.DONE || end == JobPhase.FAILED, () -> "unexpected final phase: " + end);
         if (testCase.name().startsWith("D7")) {
             assertTrue(
-                    end == BuildPhase.FAILED || !duplicate, "the build may succeed only if the duplicate was repaired");
+                    end == JobPhase.FAILED || !duplicate, "the build may succeed only if the duplicate was repaired");
         } else {
             assertEquals(
                     duplicate,
-                    end == BuildPhase.FAILED,
+                    end == JobPhase.FAILED,
                     () -> "the build must fail exactly when there is a duplicate: " + rows);
         }
     }

@@ -6,8 +6,8 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.ManualBuild.Outcome;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.ManualBuild.Outcome;
 import org.tarndb.txn.matrix.ModelVersion.Cursor;
 import org.tarndb.txn.matrix.ModelVersion.IndexState;
 import org.tarndb.txn.matrix.ModelVersion.Kind;
@@ -34,8 +34,8 @@ final class ModelBuild {
     private boolean paused;
     private @Nullable ModelVersion awaited;
     private @Nullable ModelVersion activation;
-    private @Nullable BuildPhase pendingPhase;
-    private @Nullable BuildPhase finalPhase;
+    private @Nullable JobPhase pendingPhase;
+    private @Nullable JobPhase finalPhase;
 
     ModelBuild(ModelPipeline pipeline, KeyKind kind, boolean unique, long stepRows) {
         this.pipeline = pipeline;
@@ -58,7 +58,7 @@ final class ModelBuild {
 
     /** Returns the final phase, or null if the build has not ended. */
     @Nullable
-    BuildPhase finalPhase() {
+    JobPhase finalPhase() {
         return finalPhase;
     }
 
@@ -155,7 +155,7 @@ final class ModelBuild {
         return Outcome.PREPARED;
     }
 
-    // The background thread, mirroring BuildWorker
+    // The background thread, mirroring JobWorker
 
     /** Runs the build until it blocks or ends. */
     void proceed() {
@@ -181,7 +181,7 @@ final class ModelBuild {
             if (!attempted && !paused) {
                 activateIfComplete();
             }
-            pendingPhase = BuildPhase.CANCELED;
+            pendingPhase = JobPhase.CANCELED;
             awaited = null;
         }
         ModelVersion waitingFor = awaited;
@@ -212,7 +212,7 @@ final class ModelBuild {
         if (pendingPhase != null && decided.kind == Kind.REMOVAL && decided.confirmed) {
             finalPhase = pendingPhase;
         } else if (pendingPhase == null && decided == activation && decided.confirmed) {
-            finalPhase = BuildPhase.DONE;
+            finalPhase = JobPhase.DONE;
         }
         return true;
     }
@@ -230,10 +230,10 @@ final class ModelBuild {
                 activate();
                 awaited = activation;
             }
-            case DUPLICATE -> pendingPhase = BuildPhase.FAILED;
+            case DUPLICATE -> pendingPhase = JobPhase.FAILED;
             case DROPPED -> {
                 if (pipeline.limbo().isEmpty()) {
-                    pendingPhase = BuildPhase.CANCELED;
+                    pendingPhase = JobPhase.CANCELED;
                 } else {
                     awaited = pipeline.tip();
                 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobPhase;
 
 /**
  * Interleaves a build with one writer that creates no duplicates, for every kind of change and outcome. The
@@ -47,7 +47,7 @@ class OneWriterMatrixTest {
                             stride(outcome, unique),
                             simulation -> outcome.begin(simulation, "T"),
                             simulation -> {
-                                assertEquals(BuildPhase.DONE, simulation.finalBuildPhase());
+                                assertEquals(JobPhase.DONE, simulation.finalBuildPhase());
                                 assertEquals(
                                         simulation.isConfirmed("T") ? after : before,
                                         simulation.rows(),

@@ -21,8 +21,8 @@ import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
 
 /** A harness that runs a schedule against a real database and the reference model, comparing them after each event. */
 final class Simulation implements AutoCloseable {
@@ -49,7 +49,7 @@ final class Simulation implements AutoCloseable {
     Simulation(TableSetup setup, TestStorage storage) {
         this.setup = setup;
 
-        BuildOptions options = BuildOptions.DEFAULT.withStepRows(setup.stepRows());
+        JobOptions options = JobOptions.DEFAULT.withStepRows(setup.stepRows());
         db = new TestDatabase(1, storage.applyTo(OPTIONS), options, TABLE);
         pin = db.database.stores().pin();
         pipeline = new ModelPipeline(load());
@@ -225,7 +225,7 @@ final class Simulation implements AutoCloseable {
     }
 
     @Nullable
-    BuildPhase finalBuildPhase() {
+    JobPhase finalBuildPhase() {
         return build.finalPhase();
     }
 

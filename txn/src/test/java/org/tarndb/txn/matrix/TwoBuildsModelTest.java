@@ -31,10 +31,10 @@ import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.Transaction;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.indexbuild.ManualBuild;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.ManualBuild;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
@@ -48,7 +48,7 @@ class TwoBuildsModelTest {
     private static final int WRITERS = 3;
     private static final int KEYS = 8;
     private static final DatabaseOptions OPTIONS = DatabaseOptions.defaults().withLockTimeout(Duration.ofDays(1));
-    private static final BuildOptions BUILD_OPTIONS = BuildOptions.DEFAULT.withStepRows(2);
+    private static final JobOptions BUILD_OPTIONS = JobOptions.DEFAULT.withStepRows(2);
 
     private static final Set<ErrorCode> EXPECTED_ERRORS = EnumSet.of(
             ErrorCode.UNIQUE_VIOLATION,
@@ -179,7 +179,7 @@ class TwoBuildsModelTest {
             private final KeyKind kind;
             private final boolean unique = random.nextInt(3) > 0;
             private final ManualBuild manualBuild;
-            private @Nullable Call<IndexBuild> start;
+            private @Nullable Call<Job> start;
             private boolean threadRunning;
             private boolean isInStep;
             private boolean canceled;
@@ -195,7 +195,7 @@ class TwoBuildsModelTest {
                 return start != null && start.isDone();
             }
 
-            private IndexBuild handle() {
+            private Job handle() {
                 return Objects.requireNonNull(start).result();
             }
 
@@ -224,13 +224,13 @@ class TwoBuildsModelTest {
                     trace.add(name.name() + " registers, " + kind + (unique ? ", unique" : ""));
                     start = db.scheduler
                             .actor("CREATE INDEX " + name.name())
-                            .call(() -> db.database.builds().start(db.table(), kind.spec(name.name(), unique)));
+                            .call(() -> db.database.jobs().start(db.table(), kind.spec(name.name(), unique)));
                 }
             }
 
             /** Allows the registration to be retried if the journal rejected its record. */
             void collect() {
-                Call<IndexBuild> registration = start;
+                Call<Job> registration = start;
                 if (registration != null && registration.isFailed()) {
                     assertEquals(
                             ErrorCode.COMMIT_ROLLED_BACK,
@@ -306,13 +306,13 @@ class TwoBuildsModelTest {
             }
 
             void checkEnd() {
-                BuildPhase end = handle().status().phase();
+                JobPhase end = handle().status().phase();
                 assertTrue(
-                        end == BuildPhase.DONE
-                                || (end == BuildPhase.FAILED && unique && duplicateSeen)
-                                || (end == BuildPhase.CANCELED && canceled),
+                        end == JobPhase.DONE
+                                || (end == JobPhase.FAILED && unique && duplicateSeen)
+                                || (end == JobPhase.CANCELED && canceled),
                         () -> name + " ends " + handle().status());
-                assertEquals(end == BuildPhase.DONE, db.indexExists(name.name()));
+                assertEquals(end == JobPhase.DONE, db.indexExists(name.name()));
             }
         }
 

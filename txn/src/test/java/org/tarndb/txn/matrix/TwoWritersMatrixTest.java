@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.testkit.Sweep;
-import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.job.JobPhase;
 
 /**
  * Runs pairwise combinations of two writers and a build. Each {@link TwoWriterScenario} runs in its specified order
@@ -56,15 +56,15 @@ class TwoWritersMatrixTest {
 
     /** Checks that the build failed or was canceled only if the scenario allows it. */
     private static void checkEnd(Simulation simulation, TwoWriterScenario scenario) {
-        BuildPhase end = simulation.finalBuildPhase();
+        JobPhase end = simulation.finalBuildPhase();
         boolean canFail = scenario.unique();
         boolean canBeCanceled = scenario.variant() != TwoWriterScenario.BuildVariant.FINISH
                 && scenario.variant() != TwoWriterScenario.BuildVariant.PAUSED;
         assertTrue(
                 end == null
-                        || end == BuildPhase.DONE
-                        || (end == BuildPhase.FAILED && canFail)
-                        || (end == BuildPhase.CANCELED && canBeCanceled),
+                        || end == JobPhase.DONE
+                        || (end == JobPhase.FAILED && canFail)
+                        || (end == JobPhase.CANCELED && canBeCanceled),
                 () -> "unexpected final phase: " + end);
     }
 }

@@ -14,8 +14,8 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.indexbuild.BuildSettings;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.Job;
 
 /**
  * The plan for {@code ALTER TABLE ... ADD CONSTRAINT ... ONLINE}. The constraint is built and validated in the
@@ -25,10 +25,10 @@ final class AddConstraintOnlinePlan implements CommandPlan {
     private final AlterTable node;
     private final TableConstraint constraint;
     private final boolean nowait;
-    private final BuildSettings settings;
+    private final JobSettings settings;
 
     private AddConstraintOnlinePlan(
-            AlterTable node, TableConstraint constraint, boolean nowait, BuildSettings settings) {
+            AlterTable node, TableConstraint constraint, boolean nowait, JobSettings settings) {
         this.node = node;
         this.constraint = constraint;
         this.nowait = nowait;
@@ -64,25 +64,25 @@ final class AddConstraintOnlinePlan implements CommandPlan {
         if (node.ifExists() && DdlContext.names(session).find(node.table()) == null) {
             return null;
         }
-        IndexBuild build = OnlineBuilds.startWithRetry(session, () -> start(session));
+        Job build = OnlineBuilds.startWithRetry(session, () -> start(session));
         if (!nowait) {
             OnlineBuilds.await(build, "ALTER TABLE ... ADD CONSTRAINT " + build.indexName(), session);
         }
         return null;
     }
 
-    private IndexBuild start(SessionControl session) {
+    private Job start(SessionControl session) {
         NameResolver names = DdlContext.names(session);
         TableDef table = names.requireTable(node.table());
         ConstraintSpecs specs = new ConstraintSpecs(table, names.catalog());
         if (constraint instanceof TableConstraint.ForeignKey key) {
             return session.database()
-                    .builds()
+                    .jobs()
                     .startForeignKey(table, specs.foreignKey(key, names), settings.toOptions(), session.cancellation());
         }
         if (constraint instanceof TableConstraint.Unique unique) {
             return session.database()
-                    .builds()
+                    .jobs()
                     .start(table, specs.unique(unique).withOptions(settings.toOptions()), session.cancellation());
         }
         throw TarnException.internal("unexpected online constraint: " + constraint);

@@ -23,8 +23,8 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.indexbuild.BuildSettings;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.Job;
 
 /**
  * The plan for CREATE INDEX.
@@ -35,9 +35,9 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 public final class CreateIndexPlan implements CommandPlan {
     private final CreateIndex node;
 
-    private final BuildSettings settings;
+    private final JobSettings settings;
 
-    private CreateIndexPlan(CreateIndex node, BuildSettings settings) {
+    private CreateIndexPlan(CreateIndex node, JobSettings settings) {
         this.node = node;
 
         this.settings = settings;
@@ -67,7 +67,7 @@ public final class CreateIndexPlan implements CommandPlan {
     }
 
     private void build(SessionControl session, ObjectName name) {
-        IndexBuild build;
+        Job build;
         try {
             build = OnlineBuilds.start(
                     session,
@@ -93,9 +93,9 @@ public final class CreateIndexPlan implements CommandPlan {
         if (!node.ifNotExists() || !session.view().catalog().isNameInUse(name)) {
             return false;
         }
-        IndexBuild build = index == null || index.isActive()
+        Job build = index == null || index.isActive()
                 ? null
-                : session.database().builds().find(name);
+                : session.database().jobs().find(name);
         if (build != null && !node.nowait()) {
             OnlineBuilds.requireNoTransaction(session, "CREATE INDEX IF NOT EXISTS on an index that is being built");
             build.await(session.cancellation(), session.buildListener()::onProgress);

@@ -26,9 +26,9 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.txn.indexbuild.BuildKind;
-import org.tarndb.txn.indexbuild.BuildSettings;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobKind;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.Job;
 
 /** Planner for DDL statements. The plans resolve names when they run. Stateless and thread-safe. */
 public final class DdlPlanner {
@@ -97,19 +97,19 @@ public final class DdlPlanner {
     /** Dropping a single index cancels its build at once. Otherwise, a running build is canceled at commit. */
     public static CommandPlan drop(Drop node) {
         return Command.of(session -> {
-            IndexBuild build = node.type() == ObjectType.INDEX && node.names().size() == 1
+            Job build = node.type() == ObjectType.INDEX && node.names().size() == 1
                     ? session.database()
-                            .builds()
+                            .jobs()
                             .find(DdlContext.names(session)
                                     .resolveIndex(node.names().get(0)))
                     : null;
-            if (build == null || build.kind() != BuildKind.INDEX || !cancel(build, "DROP INDEX", session)) {
+            if (build == null || build.kind() != JobKind.INDEX || !cancel(build, "DROP INDEX", session)) {
                 DdlContext.run(session, ddl -> ObjectCommands.drop(ddl, node));
             }
         });
     }
 
-    private static boolean cancel(IndexBuild build, String statement, SessionControl session) {
+    private static boolean cancel(Job build, String statement, SessionControl session) {
         session.requireWritable(statement);
         return session.autoCommits() && OnlineBuilds.cancel(build, statement, session);
     }
@@ -118,7 +118,7 @@ public final class DdlPlanner {
     public static CommandPlan alterIndexBuild(AlterIndexBuild node) {
         return Command.of(session -> {
             session.requireWritable("ALTER INDEX ... BUILD");
-            IndexBuild build = OnlineBuilds.require(session, node.name());
+            Job build = OnlineBuilds.require(session, node.name());
             switch (node.action()) {
                 case PAUSE -> build.alter(settings -> settings.withPaused(true), session.cancellation());
                 case RESUME -> build.alter(settings -> settings.withPaused(false), session.cancellation());
@@ -131,7 +131,7 @@ public final class DdlPlanner {
     public static CommandPlan alterIndexOptions(AlterIndexOptions node) {
         return Command.of(session -> {
             session.requireWritable("ALTER INDEX");
-            UnaryOperator<BuildSettings> change = IndexOptions.parseChanges(node.options());
+            UnaryOperator<JobSettings> change = IndexOptions.parseChanges(node.options());
             OnlineBuilds.require(session, node.name()).alter(change, session.cancellation());
         });
     }
@@ -146,7 +146,7 @@ public final class DdlPlanner {
             }
         }
         return Command.of(session -> {
-            IndexBuild build = droppedConstraintBuild(node, session);
+            Job build = droppedConstraintBuild(node, session);
             if (build == null || !cancel(build, "DROP CONSTRAINT", session)) {
                 DdlContext.run(session, ddl -> AlterTableExecutor.execute(ddl, node));
             }
@@ -154,18 +154,18 @@ public final class DdlPlanner {
     }
 
     /** If the statement only drops a constraint that is being added online, returns that build. */
-    private static @Nullable IndexBuild droppedConstraintBuild(AlterTable node, SessionControl session) {
+    private static @Nullable Job droppedConstraintBuild(AlterTable node, SessionControl session) {
         if (node.actions().size() > 1
                 || !(node.actions().get(0) instanceof AlterTableAction.DropConstraint drop)
                 || !(DdlContext.names(session).find(node.table()) instanceof TableDef table)) {
             return null;
         }
-        IndexBuild build = session.database()
-                .builds()
+        Job build = session.database()
+                .jobs()
                 .find(new ObjectName(table.name().schema(), drop.name().text()));
         return build != null
                         && build.index().tableId() == table.id()
-                        && (build.kind() == BuildKind.UNIQUE_CONSTRAINT || build.kind() == BuildKind.FOREIGN_KEY)
+                        && (build.kind() == JobKind.UNIQUE_CONSTRAINT || build.kind() == JobKind.FOREIGN_KEY)
                 ? build
                 : null;
     }

@@ -11,7 +11,7 @@ import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.storage.catalog.IndexOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.indexbuild.BuildSettings;
+import org.tarndb.txn.job.JobSettings;
 
 /** Parser for the options of an index build. */
 final class IndexOptions {
@@ -23,7 +23,7 @@ final class IndexOptions {
      * @throws TarnException if an option is invalid; INVALID_DEFINITION if it requires ONLINE and {@code online} is
      *     false
      */
-    static BuildSettings ofNewIndex(List<Option> options, boolean online) {
+    static JobSettings ofNewIndex(List<Option> options, boolean online) {
         for (Option node : options) {
             if (!online && option(node) == IndexOption.MAX_ROWS_PER_SECOND) {
                 throw errorAt(
@@ -33,7 +33,7 @@ final class IndexOptions {
                         .withHint("Add ONLINE or remove the option.");
             }
         }
-        return parseChanges(options).apply(BuildSettings.DEFAULT);
+        return parseChanges(options).apply(JobSettings.DEFAULT);
     }
 
     /**
@@ -42,9 +42,9 @@ final class IndexOptions {
      * @throws TarnException UNDEFINED_OBJECT for an unknown option; INVALID_PARAMETER_VALUE for an invalid value;
      *     INVALID_DEFINITION for a duplicate option
      */
-    static UnaryOperator<BuildSettings> parseChanges(List<Option> options) {
+    static UnaryOperator<JobSettings> parseChanges(List<Option> options) {
         Set<IndexOption> seen = EnumSet.noneOf(IndexOption.class);
-        UnaryOperator<BuildSettings> change = UnaryOperator.identity();
+        UnaryOperator<JobSettings> change = UnaryOperator.identity();
         for (Option node : options) {
             IndexOption option = option(node);
             if (!seen.add(option)) {
@@ -52,13 +52,13 @@ final class IndexOptions {
                         node, ErrorCode.INVALID_DEFINITION, "option \"" + node.name() + "\" specified more than once");
             }
             long value = value(option, node);
-            UnaryOperator<BuildSettings> before = change;
+            UnaryOperator<JobSettings> before = change;
             change = settings -> apply(before.apply(settings), option, value);
         }
         return change;
     }
 
-    private static BuildSettings apply(BuildSettings settings, IndexOption option, long value) {
+    private static JobSettings apply(JobSettings settings, IndexOption option, long value) {
         return switch (option) {
             case MAX_ROWS_PER_SECOND -> settings.withMaxRowsPerSecond(value);
             case MEMORY -> settings.withMemoryBytes(value);

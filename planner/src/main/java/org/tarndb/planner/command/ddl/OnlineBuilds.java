@@ -12,8 +12,8 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Job;
 
 /** Helpers for statements that start, wait for or cancel online index builds. */
 final class OnlineBuilds {
@@ -39,9 +39,9 @@ final class OnlineBuilds {
      *
      * @throws TarnException UNDEFINED_OBJECT if the object does not exist; OBJECT_NOT_IN_STATE if it is not being built
      */
-    static IndexBuild require(SessionControl session, QualifiedName nameNode) {
+    static Job require(SessionControl session, QualifiedName nameNode) {
         ObjectName name = DdlContext.names(session).resolveIndex(nameNode);
-        IndexBuild build = session.database().builds().find(name);
+        Job build = session.database().jobs().find(name);
         if (build != null) {
             return build;
         }
@@ -68,15 +68,15 @@ final class OnlineBuilds {
      *
      * @param spec creates the index specification from the current table definition
      */
-    static IndexBuild start(SessionControl session, Supplier<TableDef> table, Function<TableDef, IndexSpec> spec) {
+    static Job start(SessionControl session, Supplier<TableDef> table, Function<TableDef, IndexSpec> spec) {
         return startWithRetry(session, () -> {
             TableDef current = table.get();
-            return session.database().builds().start(current, spec.apply(current), session.cancellation());
+            return session.database().jobs().start(current, spec.apply(current), session.cancellation());
         });
     }
 
     /** Starts a build, retrying while it fails because of a concurrent schema change. */
-    static IndexBuild startWithRetry(SessionControl session, Supplier<IndexBuild> start) {
+    static Job startWithRetry(SessionControl session, Supplier<Job> start) {
         while (true) {
             try {
                 return start.get();
@@ -97,7 +97,7 @@ final class OnlineBuilds {
      *
      * @throws TarnException OUTCOME_UNKNOWN unless the build is known to have left nothing behind
      */
-    static void await(IndexBuild build, String statement, SessionControl session) {
+    static void await(Job build, String statement, SessionControl session) {
         try {
             build.await(session.cancellation(), session.buildListener()::onProgress);
         } catch (TarnException e) {
@@ -105,7 +105,7 @@ final class OnlineBuilds {
                 build.cancel(statement + " was aborted: " + e.primaryMessage());
                 build.awaitRemoval();
             }
-            if (build.status().phase() == BuildPhase.DONE && e.code() != ErrorCode.LISTENER_FAILED) {
+            if (build.status().phase() == JobPhase.DONE && e.code() != ErrorCode.LISTENER_FAILED) {
                 return;
             }
             throw build.statementError(e);
@@ -125,7 +125,7 @@ final class OnlineBuilds {
      *
      * @return whether the index is absent from the confirmed catalog; false if, for example, the build completed first
      */
-    static boolean cancel(IndexBuild build, String statement, SessionControl session) {
+    static boolean cancel(Job build, String statement, SessionControl session) {
         session.requireWritable(statement);
         build.cancel(statement);
         try {
@@ -145,9 +145,9 @@ final class OnlineBuilds {
      * @throws TarnException OBJECT_NOT_IN_STATE if the build completed first; DATABASE_CLOSED or DATABASE_READ_ONLY if
      *     the removal could not be recorded, in which case the build may resume when the database is reopened
      */
-    static void cancelOrThrow(IndexBuild build, String statement, SessionControl session) {
+    static void cancelOrThrow(Job build, String statement, SessionControl session) {
         boolean removed = cancel(build, statement, session);
-        if (build.status().phase() == BuildPhase.DONE) {
+        if (build.status().phase() == JobPhase.DONE) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     "build of " + build.describe() + " completed before it could be canceled");

@@ -14,8 +14,8 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.indexbuild.BuildSettings;
-import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.Job;
 
 /**
  * The plan for REINDEX, which rebuilds one index or all secondary indexes of a table.
@@ -29,9 +29,9 @@ public final class ReindexPlan implements CommandPlan {
 
     private final Reindex node;
     private final @Nullable OnlineClause online;
-    private final BuildSettings settings;
+    private final JobSettings settings;
 
-    private ReindexPlan(Reindex node, BuildSettings settings) {
+    private ReindexPlan(Reindex node, JobSettings settings) {
         this.node = node;
         this.online = node.online();
         this.settings = settings;
@@ -40,8 +40,8 @@ public final class ReindexPlan implements CommandPlan {
     /** Creates the plan and validates the build options. */
     public static ReindexPlan of(Reindex node) {
         OnlineClause online = node.online();
-        BuildSettings settings =
-                online == null ? BuildSettings.DEFAULT : IndexOptions.ofNewIndex(online.options(), true);
+        JobSettings settings =
+                online == null ? JobSettings.DEFAULT : IndexOptions.ofNewIndex(online.options(), true);
         return new ReindexPlan(node, settings);
     }
 
@@ -55,7 +55,7 @@ public final class ReindexPlan implements CommandPlan {
             return null;
         }
         OnlineBuilds.requireNoTransaction(session, "REINDEX ... ONLINE");
-        List<IndexBuild> builds = start(session);
+        List<Job> builds = start(session);
         if (!online.nowait()) {
             await(builds, session);
         }
@@ -73,8 +73,8 @@ public final class ReindexPlan implements CommandPlan {
         return new Target(Objects.requireNonNull(names.catalog().table(index.tableId())), List.of(index));
     }
 
-    private List<IndexBuild> start(SessionControl session) {
-        List<IndexBuild> builds = new ArrayList<>();
+    private List<Job> start(SessionControl session) {
+        List<Job> builds = new ArrayList<>();
         try {
             for (IndexDef index : target(DdlContext.names(session)).indexes) {
                 builds.add(OnlineBuilds.startWithRetry(session, () -> start(session, index)));
@@ -86,21 +86,21 @@ public final class ReindexPlan implements CommandPlan {
         return builds;
     }
 
-    private IndexBuild start(SessionControl session, IndexDef index) {
+    private Job start(SessionControl session, IndexDef index) {
         TableDef table = session.view().catalog().table(index.tableId());
         if (table == null) {
             throw new TarnException(
                     ErrorCode.UNDEFINED_TABLE, "table of index \"" + index.name() + "\" was dropped concurrently");
         }
-        return session.database().builds().startReindex(table, index, settings.toOptions(), session.cancellation());
+        return session.database().jobs().startReindex(table, index, settings.toOptions(), session.cancellation());
     }
 
     /**
      * Waits for every build, even if some fail. Canceling the statement or reaching its timeout cancels all of them.
      */
-    private void await(List<IndexBuild> builds, SessionControl session) {
+    private void await(List<Job> builds, SessionControl session) {
         List<TarnException> failures = new ArrayList<>();
-        for (IndexBuild build : builds) {
+        for (Job build : builds) {
             try {
                 OnlineBuilds.await(build, "REINDEX " + node.target() + " " + node.name(), session);
             } catch (TarnException e) {

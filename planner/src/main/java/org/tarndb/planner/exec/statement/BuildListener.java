@@ -1,6 +1,6 @@
 package org.tarndb.planner.exec.statement;
 
-import org.tarndb.txn.indexbuild.BuildStatus;
+import org.tarndb.txn.job.JobStatus;
 
 /** A listener for the progress of an online index build that a statement is waiting for. */
 @FunctionalInterface
@@ -13,5 +13,5 @@ public interface BuildListener {
      * reason changes, and after each percent of the rows. Rapid updates may be coalesced. An exception from this method
      * fails the statement but does not stop the build.
      */
-    void onProgress(BuildStatus status);
+    void onProgress(JobStatus status);
 }

@@ -1,0 +1,65 @@
+package org.tarndb.txn.job;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+
+/** The table, index entries and build cursor of a build in one database version. */
+record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVersion, IndexVersion index) {
+    /** Returns the build's state in {@code version}, or null if that version does not contain the index. */
+    static @Nullable BuildState find(DatabaseVersion version, IndexDef index) {
+        TableDef table = version.catalog().table(index.tableId());
+        TableVersion tableVersion = version.table(index.tableId());
+        IndexVersion indexVersion = tableVersion == null ? null : tableVersion.index(index.id());
+        return table == null || tableVersion == null || indexVersion == null
+                ? null
+                : new BuildState(version, table, tableVersion, indexVersion);
+    }
+
+    SortedStore rows() {
+        return tableVersion.rows();
+    }
+
+    IndexEntries entries() {
+        return table.entries(definition());
+    }
+
+    IndexDef definition() {
+        IndexDef def = table.index(index.indexId());
+        if (def == null) {
+            throw TarnException.internal("index " + index.indexId() + " is in the version but not in its catalog");
+        }
+        return def;
+    }
+
+    boolean isActive() {
+        IndexDef def = table.index(index.indexId());
+        return def != null && def.isActive();
+    }
+
+    /** Returns the number of rows up to and including the build cursor, which is an estimate for a partial index. */
+    long rowsCovered() {
+        return definition().shape().predicate() == null || index.cursor() == BuildCursor.START
+                ? index.entries().size()
+                : rows().estimate(upTo(index.cursor()));
+    }
+
+    /** Returns the rows after the build cursor, which must not be at the end. */
+    Cursor<byte[]> remainingRows() {
+        return rows().uncachedCursor(new KeyRange(index.cursor().key(), false, null, true));
+    }
+
+    /** Returns the key range from the start of the table to {@code end} (inclusive). */
+    static KeyRange upTo(BuildCursor end) {
+        return new KeyRange(null, true, end.key(), true);
+    }
+}

@@ -1,0 +1,37 @@
+package org.tarndb.txn.job;
+
+import java.util.List;
+import java.util.function.Function;
+import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.CommitRecord;
+import org.tarndb.txn.commit.KeyGuard;
+import org.tarndb.txn.commit.Preparation;
+import org.tarndb.txn.ddl.CatalogChange;
+
+/** A journaled commit of catalog changes that are computed from the tip under the commit latch. */
+final class CatalogCommit implements Preparation {
+    private final Function<DatabaseVersion, List<CatalogChange>> changesForTip;
+    private Changes changes = Changes.NONE;
+
+    /** Creates a commit. If the function throws, nothing is prepared. */
+    CatalogCommit(Function<DatabaseVersion, List<CatalogChange>> changesForTip) {
+        this.changesForTip = changesForTip;
+    }
+
+    @Override
+    public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+        changes = Changes.NONE;
+        for (CatalogChange change : changesForTip.apply(tip)) {
+            changes = changes.with(change);
+        }
+        return ChangeApplier.apply(tip, changes, guard);
+    }
+
+    @Override
+    public JournalRecord record() {
+        return CommitRecord.encode(changes);
+    }
+}

@@ -1,0 +1,335 @@
+package org.tarndb.txn.job;
+
+import static org.tarndb.storage.codec.RowLayout.sameVersion;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.index.UncomputableKeyException;
+import org.tarndb.txn.job.StepTree.Conflict;
+
+/**
+ * The operations of an index build: step, activate and abort.
+ *
+ * <p>Each operation is a single attempt that blocks only for pacing; {@link JobWorker} waits for commits and retries.
+ * Every attempt reads the build cursor from the tip (the newest prepared version), so a rolled-back step needs no
+ * cleanup. Not thread-safe.
+ */
+final class IndexBuilder {
+    /** A table with runs is indexed in about this many steps, each of which survives a crash. */
+    private static final int DURABLE_STEPS = 8;
+
+    private static final long MIN_DURABLE_STEP_ROWS = 100_000;
+
+    private final CommitPipeline pipeline;
+    private final IndexDef index;
+    private final JobProgress progress;
+    private final JobOptions options;
+    private final SortSpace sortSpace;
+    private final CatchUpThrottle throttle;
+    private final Clock clock;
+    private final JobPacer pacer;
+
+    private long stepRows;
+    /** The cursor at which the next step starts unless a step is rolled back. Null before the first step. */
+    private @Nullable BuildCursor expectedCursor;
+
+    IndexBuilder(
+            CommitPipeline pipeline,
+            IndexDef index,
+            JobProgress progress,
+            JobOptions options,
+            SortSpace sortSpace,
+            Clock clock,
+            JobPacer pacer) {
+        this.pipeline = pipeline;
+        this.index = index;
+        this.progress = progress;
+        this.options = options;
+        this.sortSpace = sortSpace;
+        this.throttle = new CatchUpThrottle(pipeline, clock, progress, options.sliceNanos(), pacer::check);
+        this.clock = clock;
+        this.pacer = pacer;
+
+        this.stepRows = options.stepRows();
+    }
+
+    /** Indexes the next range of rows and prepares a commit that advances the build cursor past them. */
+    StepOutcome step() {
+        try (Pin pin = sortSpace.stores().pin()) {
+            return pinnedStep();
+        }
+    }
+
+    private StepOutcome pinnedStep() {
+        BuildState state = BuildState.find(pipeline.tip(), index);
+        if (state == null) {
+            return new StepOutcome.Dropped();
+        }
+        if (state.index().isComplete()) {
+            return new StepOutcome.Complete();
+        }
+        detectRestart(state.index().cursor());
+
+        long scanStartNanos = clock.nanoTime();
+        IndexEntries entries = state.entries();
+        long total = state.rows().size();
+        long maxRows = Math.min(
+                stepRows,
+                state.rows().hasRuns() && !pacer.isOverdue()
+                        ? Math.max(MIN_DURABLE_STEP_ROWS, total / DURABLE_STEPS + 1)
+                        : total);
+        // Only the leader decides uniqueness, and only until the activation.
+        boolean unique = index.unique() && pipeline.isLeader() && !state.isActive();
+        progress.setPhase(JobPhase.SCANNING);
+        pacer.startScan(state.rowsCovered(), state.rows().size());
+        BuildCursor end;
+        SortedStore tree;
+        IndexLoader.Duplicate duplicate;
+        try (IndexLoader loader = IndexLoader.read(
+                entries,
+                state.remainingRows(),
+                Math.min(maxRows, total),
+                sortSpace,
+                sortBytes(),
+                pacer,
+                pacer::check)) {
+            end = loader.end();
+            if (end == null) {
+                return new StepOutcome.Retry();
+            }
+            pacer.endScan(loader.rowsRead());
+            progress.setPhase(JobPhase.SORTING);
+            tree = loader.mergeInto(state.index().entries(), unique);
+            duplicate = loader.duplicate();
+        } catch (UncomputableKeyException e) {
+            return resolveConflict(state, new Conflict.UncomputableKey(e.rowKey(), e.reason()));
+        }
+        pacer.check(); // A very small step may not have reached a cancellation check.
+        if (duplicate != null) {
+            return resolveConflict(state, conflict(entries, duplicate));
+        }
+        if (tree == null) {
+            throw TarnException.internal("index load returned neither a tree nor a duplicate");
+        }
+        return install(
+                state,
+                new StepTree(sortSpace.stores().space(entries), unique, BuildState.upTo(end), state.rows(), tree),
+                end,
+                scanStartNanos);
+    }
+
+    /** Counts a restart if a rollback has moved the cursor back. */
+    private void detectRestart(BuildCursor cursor) {
+        if (expectedCursor != null && !expectedCursor.equals(cursor)) {
+            progress.recordRestart();
+        }
+        expectedCursor = cursor;
+    }
+
+    private long sortBytes() {
+        long configured = pacer.settings().memoryBytes();
+        return configured == 0 ? options.sortMemoryBytes() : configured;
+    }
+
+    private static Conflict conflict(IndexEntries entries, IndexLoader.Duplicate found) {
+        return new Conflict.DuplicateKey(
+                Arrays.copyOf(found.next(), entries.keyLength(found.next())),
+                entries.rowKey(found.entry()),
+                entries.rowKey(found.next()));
+    }
+
+    /**
+     * Catches the tree up with the tip and installs it, applying the last few changes under the commit latch. If
+     * catching up does not converge, halves the step size for the next attempt.
+     */
+    private StepOutcome install(BuildState from, StepTree tree, BuildCursor end, long scanStartNanos) {
+        StepCommit install = new StepCommit(index, tree, from.index().cursor(), end, options, clock, progress);
+        progress.setPhase(JobPhase.CATCHING_UP);
+        throttle.startStep(scanStartNanos);
+        while (throttle.nextRound()) {
+            pacer.check(1); // Sleeping here would only increase the backlog.
+            BuildState state = BuildState.find(pipeline.tip(), index);
+            if (state == null || state.index().cursor() != from.index().cursor()) {
+                return new StepOutcome.Retry();
+            }
+            long installThreshold = installThreshold();
+            if (!tree.isNear(state.rows()) || tree.countChanges(state.rows(), installThreshold) >= installThreshold) {
+                Conflict conflict = catchUp(tree, state);
+                if (conflict != null) {
+                    return resolveConflict(state, conflict);
+                }
+                continue;
+            }
+            try {
+                PendingCommit prepared = pipeline.prepare(install, null);
+                expectedCursor = end;
+                return new StepOutcome.Prepared(prepared);
+            } catch (StepCommit.AbandonedException e) {
+                if (e.reason() instanceof StepCommit.Cause.Conflicting found) {
+                    return resolveConflict(found.state(), found.conflict());
+                }
+                if (e.reason() instanceof StepCommit.Cause.Stale) {
+                    return new StepOutcome.Retry();
+                }
+                throttle.recordFailedInstall();
+            }
+        }
+        stepRows = Math.max(1, Math.min(stepRows, from.rows().size()) / 2);
+        progress.recordRestart();
+        return new StepOutcome.Retry();
+    }
+
+    /** Returns the number of pending changes below which the step is installed without another round. */
+    private long installThreshold() {
+        long budget = Math.max(
+                StepCommit.MIN_LATCHED_CHANGES,
+                throttle.changesPerSlice()
+                        / 2); // Halved because more changes arrive while the latch is being acquired.
+        return Math.min(budget, options.maxLatchedChanges());
+    }
+
+    /** Runs one catch-up round. Returns the first conflict found, or null. */
+    private @Nullable Conflict catchUp(StepTree tree, BuildState state) {
+        progress.recordRound(throttle.sharePercent());
+        throttle.startRound();
+        try {
+            return tree.catchUp(state.entries(), state.rows(), throttle);
+        } finally {
+            throttle.endRound();
+        }
+    }
+
+    /** Prepares the commit that activates the index, provided that the index is complete in the tip. */
+    StepOutcome activate() {
+        long epoch = pipeline.epoch();
+        StepOutcome violation = pipeline.isReplicated() && index.unique() ? verifyUniqueness() : null;
+        return violation != null
+                ? violation
+                : prepare(
+                        new CatalogChange.ActivateIndex(index),
+                        state -> state.index().isComplete() && pipeline.epoch() == epoch);
+    }
+
+    /**
+     * Searches the complete index for duplicates that this node accepted as a follower, and returns null if there are
+     * none. While the node leads, writers cannot add any.
+     */
+    private @Nullable StepOutcome verifyUniqueness() {
+        try (Pin pin = sortSpace.stores().pin()) {
+            BuildState state = BuildState.find(pipeline.confirmed(), index);
+            if (state == null || !state.index().isComplete()) {
+                return new StepOutcome.Retry();
+            }
+            IndexLoader.Duplicate found =
+                    IndexLoader.findDuplicate(state.entries(), state.index().entries(), pacer::check);
+            StepOutcome outcome = found == null ? null : resolveConflict(state, conflict(state.entries(), found));
+            return outcome instanceof StepOutcome.Retry
+                    ? new StepOutcome.WaitFor(pipeline.tip().csn())
+                    : outcome;
+        }
+    }
+
+    /** Prepares the commit that removes the index. */
+    StepOutcome abort() {
+        try {
+            return prepare(new CatalogChange.DropIndex(index), state -> true);
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.SCHEMA_CHANGED) {
+                throw e;
+            }
+            return new StepOutcome.InUse();
+        }
+    }
+
+    private StepOutcome prepare(CatalogChange change, Predicate<BuildState> precondition) {
+        CatalogCommit commit = new CatalogCommit(tip -> {
+            BuildState state = BuildState.find(tip, index);
+            if (state == null || !precondition.test(state)) {
+                throw new StepCommit.AbandonedException(new StepCommit.Cause.Stale());
+            }
+            return List.of(change);
+        });
+        try {
+            return new StepOutcome.Prepared(pipeline.prepare(commit, null));
+        } catch (StepCommit.AbandonedException e) {
+            return BuildState.find(pipeline.tip(), index) == null ? new StepOutcome.Dropped() : new StepOutcome.Retry();
+        }
+    }
+
+    /**
+     * Determines the outcome of a step that found conflicting rows in {@code state}. The build fails only if the rows
+     * are confirmed and unchanged in the tip. If they are merely prepared, the build must wait for their outcome.
+     */
+    private StepOutcome resolveConflict(BuildState state, Conflict conflict) {
+        BuildState tip = BuildState.find(pipeline.tip(), index);
+        if (tip == null) {
+            return new StepOutcome.Dropped();
+        }
+        if (!containsConflict(tip.version(), state, conflict)) {
+            progress.recordRestart();
+            return new StepOutcome.Retry();
+        }
+        if (containsConflict(pipeline.confirmed(), state, conflict)) {
+            return failure(state, conflict);
+        }
+        progress.recordRestart();
+        return new StepOutcome.WaitFor(decidingCsn(state, conflict));
+    }
+
+    /** Returns the CSN of the first prepared version that contains the conflicting rows. */
+    private long decidingCsn(BuildState state, Conflict conflict) {
+        for (DatabaseVersion version : pipeline.openVersions()) {
+            if (containsConflict(version, state, conflict)) {
+                return version.csn();
+            }
+        }
+        return pipeline.tip().csn();
+    }
+
+    private StepOutcome failure(BuildState state, Conflict conflict) {
+        IndexEntries entries = state.entries();
+        if (conflict instanceof Conflict.DuplicateKey duplicate) {
+            byte[] first = IndexEntries.join(duplicate.key(), duplicate.otherRowKey());
+            byte[] second = IndexEntries.join(duplicate.key(), duplicate.rowKey());
+            return new StepOutcome.Failed(
+                    index.isReplacement()
+                            ? IndexLoader.corruptionError(state.table(), entries, first, second)
+                            : IndexLoader.duplicateError(state.table(), entries, first, second));
+        }
+        Conflict.UncomputableKey uncomputable = (Conflict.UncomputableKey) conflict;
+        return new StepOutcome.Failed(
+                UncomputableKeyException.buildError(entries, uncomputable.rowKey(), uncomputable.reason()));
+    }
+
+    /** Returns whether {@code version} contains the conflicting rows exactly as they are in {@code state}. */
+    private boolean containsConflict(DatabaseVersion version, BuildState state, Conflict conflict) {
+        if (conflict instanceof Conflict.DuplicateKey duplicate) {
+            return containsRow(version, state, duplicate.rowKey())
+                    && containsRow(version, state, duplicate.otherRowKey());
+        }
+        return containsRow(version, state, ((Conflict.UncomputableKey) conflict).rowKey());
+    }
+
+    private boolean containsRow(DatabaseVersion version, BuildState state, byte[] rowKey) {
+        TableVersion table = version.table(index.tableId());
+        byte[] row = state.rows().get(rowKey);
+        return table != null && row != null && sameVersion(table.rows().get(rowKey), row);
+    }
+}

@@ -1,0 +1,546 @@
+package org.tarndb.txn.job;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.LimboEntry;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.status.TransactionId;
+
+/** A handle for monitoring and controlling a running or finished online build. Thread-safe. */
+public final class Job {
+    /** Bounds the wait for the cleanup of a build, which can queue behind an unconfirmed commit indefinitely. */
+    private static final long REMOVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final CommitPipeline pipeline;
+    private final Waits waits;
+    private final Clock clock;
+    private final ObjectName table;
+    private final IndexDef index;
+    private final ForeignKeyValidator.@Nullable Target foreignKey;
+    private final Instant started;
+    private final long startedNanos;
+    private final JobPacer pacer;
+    private final JobProgress progress = new JobProgress();
+    private final Cancellation cancellation = new Cancellation();
+    private final Signal ended = new Signal();
+    /** One entry per thread in {@link #await}, added before it reads the status so that it misses no update. */
+    private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
+
+    private volatile @Nullable Runnable endAction;
+    /** The last milestone at which the build thread woke the waiting threads. */
+    private @Nullable Milestone milestone;
+
+    /** The index options that {@link #follow} last applied. */
+    private Map<String, String> followedOptions;
+
+    private volatile boolean replaced;
+    private volatile @Nullable TarnException error;
+    private volatile @Nullable FinalMetrics finalMetrics;
+
+    private record FinalMetrics(Instant at, JobProgress.Rows rows, long rowsPerSecond) {}
+
+    Job(
+            CommitPipeline pipeline,
+            Env env,
+            Cancellation shutdown,
+            TableDef table,
+            IndexDef index,
+            ForeignKeyValidator.@Nullable Target foreignKey) {
+        this.pipeline = pipeline;
+        this.waits = env.waits();
+        this.clock = env.clock();
+        this.table = table.name();
+        this.index = index;
+        this.foreignKey = foreignKey;
+
+        this.started = clock.now();
+        this.startedNanos = clock.nanoTime();
+        this.pacer = new JobPacer(env, pipeline, progress, shutdown.newChild());
+        this.followedOptions = index.options();
+        pacer.setSettings(JobSettings.of(index.options()));
+        progress.setListener(this::onProgress);
+    }
+
+    /**
+     * Returns the index as it was registered. For a foreign key that uses an existing index, returns a placeholder with
+     * the key's ID and name.
+     */
+    public IndexDef index() {
+        return index;
+    }
+
+    /** Returns the foreign key to validate once the index is complete, or null if the build adds none. */
+    ForeignKeyValidator.@Nullable Target foreignKey() {
+        return foreignKey;
+    }
+
+    /** Returns the current name of the index or foreign key, which can be renamed during the build. */
+    public ObjectName indexName() {
+        return new ObjectName(table.schema(), nameIn(pipeline.confirmed()));
+    }
+
+    private String nameIn(DatabaseVersion version) {
+        ForeignKeyDef key = foreignKey == null ? null : foreignKey.find(version);
+        BuildState state = foreignKey != null ? null : BuildState.find(version, index);
+        if (key != null) {
+            return key.name();
+        }
+        return state == null ? index.name() : state.definition().name();
+    }
+
+    public JobKind kind() {
+        return JobKind.of(index);
+    }
+
+    /** Returns whether {@code catalog} contains the index or foreign key, in any state. */
+    public boolean existsIn(Catalog catalog) {
+        TableDef tableDef = catalog.table(index.tableId());
+        return tableDef != null
+                && (foreignKey == null
+                        ? tableDef.index(index.id()) != null
+                        : tableDef.foreignKey(foreignKey.keyId()) != null);
+    }
+
+    /** Returns the object's type and name for messages, for example {@code foreign key "f"}. */
+    public String describe() {
+        return JobKind.of(index).describe(index);
+    }
+
+    JobProgress progress() {
+        return progress;
+    }
+
+    Cancellation cancellation() {
+        return cancellation;
+    }
+
+    /** Sets the action to run when the build ends. Must be called before the build thread starts. */
+    void setEndAction(Runnable action) {
+        endAction = action;
+    }
+
+    JobPacer pacer() {
+        return pacer;
+    }
+
+    private boolean isPaused() {
+        return pacer.isPaused() && !isEnded();
+    }
+
+    /**
+     * Waits uninterruptibly for the build to end, preserving the thread's interrupt status.
+     *
+     * @param deadlineNanos the deadline as a {@link Clock#nanoTime} value
+     * @return false if the deadline passed first
+     */
+    public boolean awaitEnded(long deadlineNanos) {
+        return waits.awaitUninterruptibly(ended, deadlineNanos);
+    }
+
+    /** Returns whether the build has succeeded, failed or been canceled. */
+    public boolean isEnded() {
+        return ended.isSet();
+    }
+
+    /** Returns the current status. Briefly takes the commit latch if the build is waiting for a commit. */
+    public JobStatus status() {
+        DatabaseVersion confirmed = pipeline.confirmed();
+        TableDef current = confirmed.catalog().table(index.tableId());
+        JobWait wait = progress.currentWait();
+        return new JobStatus(
+                index.id(),
+                nameIn(confirmed),
+                index.tableId(),
+                current == null ? table : current.name(),
+                JobKind.of(index),
+                index.unique(),
+                isPaused() ? JobPhase.PAUSED : progress.phase(),
+                metrics(),
+                wait == null ? null : wait.reason(),
+                wait == null || wait.csn() == JobWait.NO_CSN ? List.of() : blockers(wait.csn()),
+                pacer.settings(),
+                error);
+    }
+
+    private JobStatus.Metrics metrics() {
+        FinalMetrics end = finalMetrics;
+        JobProgress.Rows rows = rows();
+        long rowsPerSecond = end == null ? progress.rowsPerSecond() : end.rowsPerSecond;
+        return new JobStatus.Metrics(
+                rows.done(),
+                rows.total(),
+                rowsPerSecond,
+                started,
+                end != null || rowsPerSecond == 0 || isPaused()
+                        ? null
+                        : estimatedEnd(rows.total() - rows.done(), rowsPerSecond),
+                end == null ? null : end.at,
+                progress.restarts(),
+                progress.spilledBytes(),
+                progress.rounds(),
+                progress.latchSharePercent(),
+                progress.latchHolds().count(),
+                progress.latchHolds().quantileNanos(0.99),
+                progress.latchHolds().longestNanos());
+    }
+
+    private JobProgress.Rows rows() {
+        FinalMetrics end = finalMetrics;
+        JobProgress.Rows rows = end == null ? progress.rows() : end.rows;
+        if (rows != null) {
+            return rows;
+        }
+        BuildState state = BuildState.find(pipeline.confirmed(), index);
+        long total = tableRowCount();
+        return new JobProgress.Rows(
+                state == null || state.isActive()
+                        ? 0
+                        : Math.min(total, state.index().entries().size()),
+                total);
+    }
+
+    private long tableRowCount() {
+        TableVersion version = pipeline.confirmed().table(index.tableId());
+        return version == null ? 0 : version.rows().size();
+    }
+
+    private Instant estimatedEnd(long rows, long perSecond) {
+        return clock.now().plusMillis(Math.max(0, rows) * 1000 / perSecond);
+    }
+
+    /** Returns the value of {@link JobStatus#blockers} for a wait on the commits up to {@code csn}. */
+    private List<String> blockers(long csn) {
+        List<LimboEntry> entries =
+                pipeline.limbo().stream().filter(entry -> entry.csn() <= csn).toList();
+        List<String> transactions = entries.stream()
+                .map(LimboEntry::transaction)
+                .filter(Objects::nonNull)
+                .map(TransactionId::toString)
+                .toList();
+        return transactions.isEmpty() && !entries.isEmpty()
+                ? List.of(entries.get(entries.size() - 1).waitReason().name().replace('_', ' '))
+                : transactions;
+    }
+
+    /**
+     * Waits until the index or foreign key is active.
+     *
+     * @param waitCancellation cancels the wait but not the build
+     * @throws TarnException the build's error, such as {@code UNIQUE_VIOLATION}, {@code FOREIGN_KEY_VIOLATION},
+     *     {@code INDEX_CORRUPTED} or {@code INDEX_BUILD_CANCELED}; or the cancellation's reason or {@code INTERRUPTED},
+     *     in which case the build continues
+     */
+    public void await(Cancellation waitCancellation) {
+        await(waitCancellation, status -> {});
+    }
+
+    /**
+     * Waits like {@link #await(Cancellation)} and reports progress.
+     *
+     * @param listener called on this thread at the start, at the end, and when the phase, wait reason or percentage
+     *     changes; an exception from it ends the wait but not the build
+     */
+    public void await(Cancellation waitCancellation, Consumer<JobStatus> listener) {
+        Waiter waiter = new Waiter();
+        waiters.add(waiter);
+        try (Cancellation.Registration registration = waitCancellation.onCancel(waiter::wake)) {
+            Milestone last = null;
+            while (true) {
+                Signal wakeup = waiter.arm();
+                boolean finished = ended.isSet();
+                Milestone now = milestone();
+                if (!now.equals(last)) {
+                    last = now;
+                    listener.accept(status());
+                }
+                if (finished) {
+                    break;
+                }
+                waitCancellation.throwIfCancelled();
+                waits.await(wakeup, Waits.NO_DEADLINE);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for build of " + describe(), e)
+                    .withDetail("The build continues in the background.");
+        } finally {
+            waiters.remove(waiter);
+        }
+        TarnException failure = error;
+        if (failure != null) {
+            throw failure.wrap(failure.code(), failure.primaryMessage());
+        }
+    }
+
+    /** Waits for the cleanup of a canceled build, so that the failed statement leaves the index name available. */
+    public void awaitRemoval() {
+        boolean removed;
+        do {
+            removed = awaitEnded(clock.deadlineAfter(REMOVAL_TIMEOUT_NANOS));
+        } while (!removed && pipeline.limboSize() == 0 && !pipeline.isReplicated());
+    }
+
+    /** Returns the error of a statement that has stopped waiting: OUTCOME_UNKNOWN unless the build has left nothing. */
+    public TarnException statementError(TarnException cause) {
+        if (isEnded()
+                && progress.phase() != JobPhase.DONE
+                && !existsIn(pipeline.tip())
+                && !existsIn(pipeline.confirmed())) {
+            return cause;
+        }
+        return cause.asUnknownOutcome("outcome of the build of " + describe() + " is unknown")
+                .withHint("Check information_schema.tarn_index_builds.");
+    }
+
+    /** The parts of the status whose changes are reported to listeners. */
+    private record Milestone(
+            JobPhase phase, boolean paused, JobWait.@Nullable Reason waitReason, long percent, boolean ended) {}
+
+    private Milestone milestone() {
+        JobWait wait = progress.currentWait();
+        JobProgress.Rows rows = rows();
+        return new Milestone(
+                progress.phase(),
+                isPaused(),
+                wait == null ? null : wait.reason(),
+                rows.total() == 0 ? 0 : rows.done() * 100 / rows.total(),
+                isEnded());
+    }
+
+    /** Wakes the waiting threads if the milestone has changed. Runs on the build thread. */
+    private void onProgress() {
+        if (waiters.isEmpty()) {
+            return;
+        }
+        Milestone now = milestone();
+        if (!now.equals(milestone)) {
+            milestone = now;
+            wakeWaiters();
+        }
+    }
+
+    private void wakeWaiters() {
+        waiters.forEach(Waiter::wake);
+    }
+
+    /** A reusable wake-up signal for one waiting thread. */
+    private static final class Waiter {
+        private volatile Signal wakeup = new Signal();
+
+        /** Returns the signal that the next wake-up will set. Call this before reading the status. */
+        Signal arm() {
+            Signal armed = new Signal();
+            wakeup = armed;
+            return armed;
+        }
+
+        void wake() {
+            wakeup.set();
+        }
+    }
+
+    /** Requests that the build stop and remove its index. Returns immediately; has no effect on a finished build. */
+    public void cancel(String reason) {
+        cancellation.cancel(new TarnException(
+                ErrorCode.INDEX_BUILD_CANCELED, "build of " + describe() + " was canceled: " + reason));
+    }
+
+    /**
+     * Changes the build's settings. The rate limit and the pause take effect immediately.
+     *
+     * <p>On return the change is committed and survives a restart; the commit is retried after a cascading rollback. A
+     * change made during foreign key validation is kept only in memory.
+     *
+     * @param waitCancellation cancels the wait for the commit; the change stays in effect but might not be durable
+     * @throws TarnException {@code OBJECT_NOT_IN_STATE} if the build has ended; {@code DATABASE_READ_ONLY},
+     *     {@code DATABASE_CLOSED}, {@code COMMIT_ROLLED_BACK}, or {@code OUTCOME_UNKNOWN} if the wait ends early
+     */
+    public void alter(UnaryOperator<JobSettings> change, Cancellation waitCancellation) {
+        if (foreignKey != null && !isIndexBuilding()) {
+            apply(change.apply(pacer.settings())); // Only an index that is being built can store settings.
+            return;
+        }
+        AtomicReference<JobSettings> changed = new AtomicReference<>();
+        CatalogCommit preparation = new CatalogCommit(tip -> {
+            BuildState state = BuildState.find(tip, index);
+            if (state == null || state.isActive()) {
+                throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, describe() + " is not being built")
+                        .withDetail(state == null ? "The object no longer exists." : "The build is complete.");
+            }
+            JobSettings settings =
+                    change.apply(JobSettings.of(state.definition().options()));
+            changed.set(settings);
+            return List.of(new CatalogChange.SetIndexOptions(index.tableId(), index.id(), settings.toOptions()));
+        });
+        PendingCommit commit;
+        do {
+            commit = pipeline.prepare(preparation, null);
+            apply(Objects.requireNonNull(changed.get()));
+            try {
+                commit.awaitDecided(waits, Waits.NO_DEADLINE, waitCancellation);
+            } catch (TarnException e) {
+                throw e.asUnknownOutcome("change to the build of " + describe() + " is not confirmed yet");
+            }
+        } while (commit.isCascadingRollback() && pipeline.writeError() == null);
+        commit.awaitConfirmed(waits);
+    }
+
+    private boolean isIndexBuilding() {
+        BuildState state = BuildState.find(pipeline.tip(), index);
+        return state != null && !state.isActive();
+    }
+
+    private void apply(JobSettings changed) {
+        pacer.setSettings(changed);
+        wakeWaiters();
+    }
+
+    /**
+     * Pauses the build until {@link #resume()}. The build stops scanning and installs the entries it has, which writers
+     * keep maintaining. Use {@link #alter} for a pause that survives a restart.
+     */
+    public void pause() {
+        pacer.setPaused(true);
+        wakeWaiters();
+    }
+
+    /** Ends a pause without changing the stored settings. */
+    public void resume() {
+        pacer.setPaused(false);
+        wakeWaiters();
+    }
+
+    /** Cancels the build if its index or foreign key has been dropped from {@code confirmed}. */
+    void cancelIfDropped(DatabaseVersion confirmed) {
+        if (!mayExistIn(confirmed) && !hasOriginal(confirmed)) {
+            cancellation.cancel(droppedError());
+        }
+    }
+
+    /**
+     * Returns whether this is a {@code REINDEX} whose target still exists. Activation removes the replacement index
+     * from the catalog, which must not be mistaken for a drop.
+     */
+    private boolean hasOriginal(DatabaseVersion version) {
+        TableDef tableDef = version.catalog().table(index.tableId());
+        return index.isReplacement() && tableDef != null && tableDef.index(index.replaces()) != null;
+    }
+
+    /** Handles a confirmed change of the catalog. Requires the commit latch. */
+    void onCatalogChanged(DatabaseVersion before, DatabaseVersion after) {
+        BuildState copy = index.isReplacement() && !existsIn(after) ? BuildState.find(before, index) : null;
+        TableVersion tableVersion = after.table(index.tableId());
+        IndexVersion original = tableVersion == null ? null : tableVersion.index(index.replaces());
+        if (copy != null && original != null && original != copy.tableVersion().index(index.replaces())) {
+            replaced = true;
+        }
+        cancelIfDropped(after);
+    }
+
+    /** Returns whether a {@code REINDEX} has swapped in its entries, which cannot be undone. */
+    boolean isReplaced() {
+        pipeline.underLatch(() -> {}); // A confirmed version becomes visible before its listeners have run.
+        return replaced;
+    }
+
+    /** Applies settings that arrived through the log, and has the build thread reexamine the catalog and its role. */
+    void follow(DatabaseVersion confirmed) {
+        BuildState state = BuildState.find(confirmed, index);
+        // Validation keeps the settings of its supporting index, but a node that lags must not stay throttled.
+        if (state == null
+                ? foreignKey == null
+                : !state.isActive() || !state.index().isComplete() || !pipeline.isLeader()) {
+            Map<String, String> options = state == null || state.isActive()
+                    ? Map.of()
+                    : state.definition().options();
+            if (!options.equals(followedOptions)) {
+                followedOptions = options;
+                apply(JobSettings.of(options));
+            }
+        }
+        pacer.wake();
+    }
+
+    /** Shows an error in the status while the build thread waits to try again. */
+    void retryAfter(TarnException cause, long nanos) {
+        error = cause;
+        try {
+            pacer.idle(JobWait.Reason.RETRY, nanos);
+        } finally {
+            error = null;
+        }
+    }
+
+    NodeProgress nodeProgress(String node) {
+        JobProgress.Rows rows = rows();
+        return new NodeProgress(
+                node,
+                index.id(),
+                isPaused() ? JobPhase.PAUSED : progress.phase(),
+                rows.done(),
+                rows.total(),
+                progress.isBuilt());
+    }
+
+    boolean isActiveIn(DatabaseVersion version) {
+        ForeignKeyDef key = foreignKey == null ? null : foreignKey.find(version);
+        BuildState state = foreignKey != null ? null : BuildState.find(version, index);
+        return key != null ? key.isActive() : state != null && state.isActive();
+    }
+
+    TarnException droppedError() {
+        return new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "build of " + describe() + " was canceled")
+                .withDetail("The object being built, or an object that it depends on, was dropped.");
+    }
+
+    /** Returns whether {@code version} contains the object being built, or its registration is still pending. */
+    boolean mayExistIn(DatabaseVersion version) {
+        return progress.phase() == JobPhase.REGISTERING || existsIn(version);
+    }
+
+    boolean existsIn(DatabaseVersion version) {
+        return foreignKey != null ? foreignKey.existsIn(version) : BuildState.find(version, index) != null;
+    }
+
+    void end(JobPhase phase, @Nullable TarnException failure) {
+        error = failure;
+        long nanos = Math.max(1, clock.nanoTime() - startedNanos);
+        long total = tableRowCount();
+        long done = phase == JobPhase.DONE ? total : rows().done();
+        finalMetrics = new FinalMetrics(
+                clock.now(), new JobProgress.Rows(done, Math.max(done, total)), Math.round(done * 1e9 / nanos));
+        progress.setPhase(phase);
+        ended.set();
+        wakeWaiters();
+        Runnable action = endAction;
+        if (action != null) {
+            action.run();
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package org.tarndb.txn.job;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Env;
+import org.tarndb.txn.cluster.Peers;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.recovery.Checkpointer;
+
+/**
+ * The services that all online builds of a database share.
+ *
+ * @param checkpointer makes the progress of builds durable; null for a database without files
+ */
+public record JobContext(
+        CommitPipeline pipeline,
+        Env env,
+        JobOptions options,
+        SortSpace sorts,
+        @Nullable Checkpointer checkpointer,
+        Peers peers) {}

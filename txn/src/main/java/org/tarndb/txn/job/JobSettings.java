@@ -1,0 +1,55 @@
+package org.tarndb.txn.job;
+
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.tarndb.storage.catalog.IndexOption;
+
+/**
+ * The user-defined settings of one build. The catalog stores them as index options until the build ends.
+ *
+ * @param maxRowsPerSecond the maximum number of rows scanned in any one-second window, or 0 for no limit
+ * @param memoryBytes the sort memory, or 0 for the database default
+ * @param paused whether the build was paused with {@code ALTER INDEX ... PAUSE BUILD}
+ */
+public record JobSettings(long maxRowsPerSecond, long memoryBytes, boolean paused) {
+    public static final JobSettings DEFAULT = new JobSettings(0, 0, false);
+
+    /** An internal option that the {@code WITH} clause does not accept. */
+    private static final String PAUSED = "PAUSED";
+
+    /** Parses index options that have already been validated. */
+    static JobSettings of(Map<String, String> options) {
+        return new JobSettings(
+                Long.parseLong(options.getOrDefault(IndexOption.MAX_ROWS_PER_SECOND.name(), "0")),
+                Long.parseLong(options.getOrDefault(IndexOption.MEMORY.name(), "0")),
+                options.containsKey(PAUSED));
+    }
+
+    /** Returns the settings as index options, omitting defaults. */
+    public SortedMap<String, String> toOptions() {
+        SortedMap<String, String> options = new TreeMap<>();
+        if (maxRowsPerSecond != 0) {
+            options.put(IndexOption.MAX_ROWS_PER_SECOND.name(), String.valueOf(maxRowsPerSecond));
+        }
+        if (memoryBytes != 0) {
+            options.put(IndexOption.MEMORY.name(), String.valueOf(memoryBytes));
+        }
+        if (paused) {
+            options.put(PAUSED, "TRUE");
+        }
+        return options;
+    }
+
+    public JobSettings withMaxRowsPerSecond(long limit) {
+        return new JobSettings(limit, memoryBytes, paused);
+    }
+
+    public JobSettings withMemoryBytes(long bytes) {
+        return new JobSettings(maxRowsPerSecond, bytes, paused);
+    }
+
+    public JobSettings withPaused(boolean isPaused) {
+        return new JobSettings(maxRowsPerSecond, memoryBytes, isPaused);
+    }
+}

@@ -1,0 +1,489 @@
+package org.tarndb.txn.job;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.Threads;
+import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.ForeignKeySpec;
+import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockOwner;
+import org.tarndb.txn.lock.LockTable;
+
+/** The manager of a database's online builds. It registers builds and runs each on its own thread. Thread-safe. */
+public final class Jobs implements AutoCloseable {
+    /** The number of finished builds kept for monitoring. */
+    private static final int HISTORY_SIZE = 100;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final CommitPipeline pipeline;
+    private final LockTable locks;
+    private final Env env;
+    private final JobContext context;
+    private final LongSupplier objectIds;
+    private final RunningJobs running;
+    private final Cancellation shutdown = new Cancellation();
+
+    /** Running and recently finished builds by index ID, in start order. */
+    @GuardedBy("lock")
+    private final Map<Long, Job> builds = new LinkedHashMap<>();
+
+    @GuardedBy("lock")
+    private final List<Threads.Handle> threads = new ArrayList<>();
+
+    @GuardedBy("lock")
+    private boolean closed;
+
+    /** The number of registrations in progress, which launch their own builds. */
+    @GuardedBy("lock")
+    private int registrations;
+
+    /**
+     * Creates a manager. Call {@link #resumeAll} to continue unfinished builds.
+     *
+     * @param objectIds the source of IDs for new indexes and foreign keys
+     * @param running the registry that the commit pipeline notifies of each confirmed version
+     */
+    public Jobs(JobContext context, LockTable locks, LongSupplier objectIds, RunningJobs running) {
+        this.context = context;
+        this.pipeline = context.pipeline();
+        this.locks = locks;
+        this.env = context.env();
+        this.objectIds = objectIds;
+        this.running = running;
+    }
+
+    /** Resumes the unfinished builds. A replicated database also runs, from now on, those that other nodes register. */
+    public void resumeAll() {
+        lock.lock();
+        try {
+            resumeUnfinished();
+            if (pipeline.isReplicated()) {
+                context.peers().share(() -> NodeProgress.encode(localProgress()));
+                pipeline.addRoleListener(running::signalChange);
+                threads.add(env.threads().start("tarn-index-coordinator", this::followLog));
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void followLog() {
+        for (Signal changed = running.nextChange(); reconcile(); changed = running.nextChange()) {
+            env.waits().awaitUninterruptibly(changed);
+        }
+    }
+
+    /** Brings the local builds in line with the confirmed catalog. Returns false if the database is closed. */
+    private boolean reconcile() {
+        lock.lock();
+        try {
+            if (!closed && registrations == 0) {
+                resumeUnfinished();
+            }
+            builds.values().stream()
+                    .filter(build -> !build.isEnded())
+                    .forEach(build -> build.follow(pipeline.confirmed()));
+            return !closed;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @GuardedBy("lock")
+    private void resumeUnfinished() {
+        // Read before the catalog, so that a build that is just ending is not started again.
+        Set<Long> started = builds.values().stream()
+                .filter(build -> !build.isEnded())
+                .map(build -> build.index().id())
+                .collect(Collectors.toCollection(HashSet::new));
+        Catalog catalog = pipeline.confirmed().usableCatalog();
+        for (TableDef table : catalog.tables()) {
+            for (ForeignKeyDef key : table.foreignKeys()) {
+                IndexDef index = Registration.OfForeignKey.indexOrPlaceholder(table, key);
+                if (!key.isActive() && started.add(index.id())) {
+                    resume(table, index, new ForeignKeyValidator.Target(table.id(), key.id()));
+                }
+            }
+            for (IndexDef index : table.indexes()) {
+                if (!index.isActive() && started.add(index.id())) {
+                    resume(table, index, null);
+                }
+            }
+        }
+    }
+
+    private void resume(TableDef table, IndexDef index, ForeignKeyValidator.@Nullable Target foreignKey) {
+        Job build = new Job(pipeline, env, shutdown, table, index, foreignKey);
+        build.progress().setPhase(JobPhase.SCANNING);
+
+        launch(build);
+    }
+
+    /**
+     * Registers an index and starts building it in the background. On return the registration is confirmed and all
+     * later commits maintain the index. Waits for earlier prepared commits but not for in-progress transactions.
+     *
+     * @throws TarnException {@code DUPLICATE_TABLE} if the name is taken; {@code OBJECT_IN_USE} if another transaction
+     *     has locked the name or has conflicting DDL; {@code SCHEMA_CHANGED} if {@code table} is stale, in which case the caller should
+     *     resolve it again and retry; {@code UNDEFINED_TABLE}, {@code DATABASE_READ_ONLY}, {@code DATABASE_CLOSED} or
+     *     {@code COMMIT_ROLLED_BACK}
+     */
+    public Job start(TableDef table, IndexSpec spec) {
+        return start(table, spec, Cancellation.never());
+    }
+
+    /**
+     * Starts a build like {@link #start(TableDef, IndexSpec)}, with a cancelable wait for the registration.
+     *
+     * @throws TarnException the cancellation's reason or {@code INTERRUPTED}; both also cancel the build. The code is
+     *     {@code OUTCOME_UNKNOWN} if its removal cannot be confirmed.
+     */
+    public Job start(TableDef table, IndexSpec spec, Cancellation cancellation) {
+        IndexDef index = new IndexDef(
+                objectIds.getAsLong(),
+                spec.name(),
+                table.id(),
+                spec.shape(),
+                spec.constraint(),
+                IndexState.BUILDING,
+                spec.options(),
+                IndexDef.NO_INDEX);
+        return start(Registration.ofIndex(table, index), cancellation);
+    }
+
+    /**
+     * Registers a foreign key and starts validating it in the background. If no index covers the referencing columns,
+     * one is built first. Commits enforce the key as soon as that index is complete.
+     *
+     * @param options the build settings as index options
+     * @throws TarnException {@code INVALID_FOREIGN_KEY}, {@code UNDEFINED_COLUMN}, or an error of
+     *     {@link #start(TableDef, IndexSpec, Cancellation)}
+     */
+    public Job startForeignKey(
+            TableDef table, ForeignKeySpec spec, SortedMap<String, String> options, Cancellation cancellation) {
+        return start(
+                new Registration.OfForeignKey(table, spec, objectIds.getAsLong(), objectIds.getAsLong(), options),
+                cancellation);
+    }
+
+    /**
+     * Starts rebuilding an active index in the background. Queries use the old entries until a single commit replaces
+     * them.
+     *
+     * @param options the build settings as index options
+     * @throws TarnException {@code OBJECT_IN_USE} if the index is already being rebuilt; {@code OBJECT_NOT_IN_STATE} if
+     *     it is not public yet; {@code UNDEFINED_OBJECT}, or an error of {@link #start(TableDef, IndexSpec,
+     *     Cancellation)}
+     */
+    public Job startReindex(
+            TableDef table, IndexDef index, SortedMap<String, String> options, Cancellation cancellation) {
+        return start(new Registration.OfReindex(table, index, objectIds.getAsLong(), options), cancellation);
+    }
+
+    private Job start(Registration registration, Cancellation cancellation) {
+        LockOwner owner =
+                new RegistrationOwner(objectIds.getAsLong(), env.clock().nanoTime(), registration);
+        addRegistrations(1);
+        try {
+            for (LockKey name : registration.nameLocks()) {
+                if (!locks.tryAcquire(owner, name, LockMode.EXCLUSIVE)) {
+                    throw new TarnException(
+                                    ErrorCode.OBJECT_IN_USE,
+                                    "name \"" + registration.index().name() + "\" is in use by another transaction")
+                            .withDetail("The transaction is creating, renaming or dropping an object with this name.")
+                            .withHint("Retry after that transaction ends.");
+                }
+            }
+            registration.expressionTypes().forEach(type -> lockType(owner, type));
+            Job build = awaitRegistered(registration, cancellation);
+            launch(build);
+            return build;
+        } finally {
+            addRegistrations(-1);
+            locks.releaseAll(owner);
+        }
+    }
+
+    private void addRegistrations(int count) {
+        lock.lock();
+        try {
+            registrations += count;
+            running.signalChange();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Excludes an uncommitted ALTER TYPE, which has rewritten only the expressions that existed when it ran. */
+    private void lockType(LockOwner owner, TypeDef type) {
+        if (!locks.tryAcquire(owner, LockKey.table(type.id()), LockMode.ACCESS_SHARE)) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_IN_USE, type.describe() + " is being altered by another transaction")
+                    .withHint("Retry after that transaction ends.");
+        }
+    }
+
+    /** Commits the registration, retrying after a cascading rollback. */
+    private Job awaitRegistered(Registration registration, Cancellation cancellation) {
+        PendingCommit commit;
+        Job build = null;
+        do {
+            commit = prepareAttempt(registration, build, cancellation);
+            build = handleFor(registration, build);
+            track(build);
+            awaitDecided(build, commit, cancellation);
+        } while (commit.isCascadingRollback() && pipeline.writeError() == null);
+        try {
+            commit.awaitConfirmed(env.waits());
+        } catch (TarnException e) {
+            build.end(JobPhase.FAILED, e);
+            throw e;
+        }
+        build.progress().setPhase(JobPhase.SCANNING);
+        return build;
+    }
+
+    /** Prepares the registration. On failure, also fails {@code previous}, the build of a rolled-back attempt. */
+    private PendingCommit prepareAttempt(
+            Registration registration, @Nullable Job previous, Cancellation cancellation) {
+        try {
+            return prepare(registration, cancellation);
+        } catch (RuntimeException | Error e) {
+            if (previous != null) {
+                TarnException error = e instanceof TarnException failure
+                        ? failure
+                        : new TarnException(
+                                ErrorCode.INTERNAL_ERROR,
+                                "registration of " + previous.describe() + " failed: " + e,
+                                e);
+                previous.end(JobPhase.FAILED, error);
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Returns the handle for a prepared registration. A retry reuses the previous handle if the index is the same,
+     * because other sessions may already be waiting on it or have canceled it.
+     */
+    private Job handleFor(Registration registration, @Nullable Job previous) {
+        if (previous != null && previous.index().equals(registration.index())) {
+            return previous;
+        }
+        Job build = new Job(
+                pipeline, env, shutdown, registration.plannedTable(), registration.index(), registration.foreignKey());
+        if (previous != null) { // The rollback changed which index supports the foreign key.
+            TarnException canceled = previous.cancellation().reason();
+            if (canceled != null) {
+                build.cancellation().cancel(canceled);
+            }
+            previous.end(
+                    JobPhase.CANCELED,
+                    new TarnException(
+                            ErrorCode.COMMIT_ROLLED_BACK,
+                            "registration of " + previous.describe()
+                                    + " was rolled back and retried with a different index"));
+        }
+        return build;
+    }
+
+    /**
+     * Prepares the registration. Before reporting {@code SCHEMA_CHANGED}, waits for the prepared commits so that the
+     * caller's retry sees the outcome of the conflicting {@code ALTER TABLE}.
+     */
+    private PendingCommit prepare(Registration registration, Cancellation cancellation) {
+        try {
+            return pipeline.prepare(
+                    new CatalogCommit(tip -> registration.changesFor(tip, pipeline.activeTransactions())), null);
+        } catch (TarnException e) {
+            PendingCommit pending = e.code() == ErrorCode.SCHEMA_CHANGED
+                    ? pipeline.lastPendingUpTo(pipeline.tip().csn())
+                    : null;
+            if (pending != null) {
+                pending.awaitDecided(env.waits(), Waits.NO_DEADLINE, cancellation);
+            }
+            throw e;
+        }
+    }
+
+    private void awaitDecided(Job build, PendingCommit registration, Cancellation cancellation) {
+        Cancellation stop = cancellation.newChild();
+        build.progress().startWait(JobWait.Reason.REGISTRATION, registration.csn());
+        try (Cancellation.Registration canceling = stop.follow(build.cancellation())) {
+            registration.awaitDecided(env.waits(), Waits.NO_DEADLINE, stop);
+        } catch (TarnException e) {
+            build.cancel(e.primaryMessage());
+            launch(build); // The build thread removes the index if the registration is confirmed later.
+            build.awaitRemoval();
+            throw build.statementError(e);
+        } finally {
+            build.progress().endWait();
+        }
+    }
+
+    private void track(Job build) {
+        lock.lock();
+        try {
+            builds.put(build.index().id(), build);
+            trimHistory();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void launch(Job build) {
+        lock.lock();
+        try {
+            if (closed) { // Unless it was canceled, the build resumes at the next open.
+                worker(build).end(databaseClosed());
+                return;
+            }
+            track(build);
+            running.add(build);
+            build.setEndAction(() -> running.remove(build));
+            build.cancelIfDropped(pipeline.confirmed()); // Covers a drop confirmed before running.add().
+            threads.removeIf(thread -> thread.ended().isSet());
+            JobWorker worker = worker(build);
+            try {
+                threads.add(env.threads().start("tarn-build-" + build.index().name(), worker));
+            } catch (RuntimeException | Error e) {
+                worker.end(new TarnException(
+                        ErrorCode.OUT_OF_MEMORY,
+                        "could not start thread for build of " + build.describe() + ": " + e,
+                        e));
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private JobWorker worker(Job build) {
+        return new JobWorker(context, build, shutdown);
+    }
+
+    @GuardedBy("lock")
+    private void trimHistory() {
+        List<Long> ended = builds.values().stream()
+                .filter(Job::isEnded)
+                .map(build -> build.index().id())
+                .toList();
+        for (int i = 0; i < ended.size() - HISTORY_SIZE; i++) {
+            builds.remove(ended.get(i));
+        }
+    }
+
+    /**
+     * Returns the running build with the given name, or null. An index takes precedence over a foreign key with the
+     * same name. Builds whose index was dropped are skipped, because the name may have been reused.
+     */
+    public @Nullable Job find(ObjectName name) {
+        lock.lock();
+        try {
+            Job foreignKeyBuild = null;
+            for (Job build : builds.values()) {
+                if (!build.isEnded() && build.indexName().equals(name) && build.mayExistIn(pipeline.confirmed())) {
+                    if (build.kind() != JobKind.FOREIGN_KEY) {
+                        return build;
+                    }
+                    foreignKeyBuild = build;
+                }
+            }
+            return foreignKeyBuild;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the status of running and recently finished builds, in start order. */
+    public List<JobStatus> statuses() {
+        lock.lock();
+        try {
+            return builds.values().stream().map(Job::status).toList();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the progress of running and recently finished builds on this node and on the reachable nodes. */
+    public List<NodeProgress> nodeProgress() {
+        return Stream.concat(localProgress().stream(), NodeProgress.of(context.peers()).stream())
+                .toList();
+    }
+
+    private List<NodeProgress> localProgress() {
+        lock.lock();
+        try {
+            return builds.values().stream()
+                    .map(build -> build.nodeProgress(context.peers().localNode()))
+                    .toList();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Stops all builds and waits for their threads. Canceled builds prepare the removal of their index; the others
+     * resume when the database is reopened.
+     */
+    @Override
+    public void close() {
+        List<Threads.Handle> unfinished;
+        lock.lock();
+        try {
+            closed = true;
+            shutdown.cancel(databaseClosed());
+            running.signalChange();
+            unfinished = List.copyOf(threads);
+        } finally {
+            lock.unlock();
+        }
+        unfinished.forEach(thread -> env.waits().awaitUninterruptibly(thread.ended()));
+    }
+
+    private static TarnException databaseClosed() {
+        return new TarnException(ErrorCode.DATABASE_CLOSED, "database is closed");
+    }
+
+    /** The owner of the name locks held during a registration. */
+    private static final class RegistrationOwner extends LockOwner {
+        private final Registration registration;
+
+        RegistrationOwner(long id, long startNanos, Registration registration) {
+            super(id, startNanos);
+            this.registration = registration;
+        }
+
+        @Override
+        public String describe() {
+            return "the registration of "
+                    + registration.qualify(registration.index().name());
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package org.tarndb.txn.job;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.txn.cluster.Peers;
+
+/**
+ * The progress of one node's copy of an index: a row of {@code information_schema.tarn_index_build_nodes}.
+ *
+ * @param node the node's name, which is empty if the database is not replicated
+ * @param built whether the copy is complete, so that the node counts toward the quorum for activation
+ */
+public record NodeProgress(String node, long indexId, JobPhase phase, long rowsDone, long rowsTotal, boolean built) {
+    private static final int VERSION = 1;
+
+    /** Encodes a node's report to its peers. */
+    static byte[] encode(List<NodeProgress> builds) {
+        ByteWriter writer = new ByteWriter().putByte(VERSION).putVarint(builds.size());
+        for (NodeProgress build : builds) {
+            writer.putVarint(build.indexId).putString(build.phase.name());
+            writer.putVarint(build.rowsDone).putVarint(build.rowsTotal).putBoolean(build.built);
+        }
+        return writer.toBytes();
+    }
+
+    /** Returns the latest progress of the builds on the other reachable nodes. */
+    static List<NodeProgress> of(Peers peers) {
+        List<NodeProgress> builds = new ArrayList<>();
+        peers.reports().forEach((node, report) -> {
+            if (report.length > 0) {
+                ByteReader reader = new ByteReader(report, "build report of node \"" + node + "\"");
+                reader.requireVersion(VERSION);
+                for (int i = reader.getCount(); i > 0; i--) {
+                    builds.add(new NodeProgress(
+                            node,
+                            reader.getVarint(),
+                            JobPhase.valueOf(reader.getString()),
+                            reader.getVarint(),
+                            reader.getVarint(),
+                            reader.getBoolean()));
+                }
+            }
+        });
+        return builds;
+    }
+}

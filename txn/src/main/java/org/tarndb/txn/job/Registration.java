@@ -1,0 +1,332 @@
+package org.tarndb.txn.job;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyState;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.ActiveTransaction;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.constraint.ReferencedKey;
+import org.tarndb.txn.constraint.SupportingIndex;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.ddl.ForeignKeySpec;
+import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The catalog change that starts a build by adding the unfinished index or foreign key. It is recomputed from the tip
+ * on every attempt, so it can be retried after a cascading rollback.
+ */
+abstract class Registration {
+    private final TableDef plannedTable;
+
+    /** Creates a registration for the table definition that the statement was planned against. */
+    Registration(TableDef plannedTable) {
+        this.plannedTable = plannedTable;
+    }
+
+    /** Returns the locks on the names that the registration reserves. */
+    abstract List<LockKey> nameLocks();
+
+    /**
+     * Validates the registration against {@code catalog} and returns the changes to apply.
+     *
+     * @param table the current table definition, which has the same row layout as the planned one
+     */
+    abstract List<CatalogChange> changes(Catalog catalog, TableDef table);
+
+    /** Returns the index of the latest attempt; see {@link Job#index}. */
+    abstract IndexDef index();
+
+    /** Returns the foreign key to validate, or null if the build adds none. */
+    abstract ForeignKeyValidator.@Nullable Target foreignKey();
+
+    TableDef plannedTable() {
+        return plannedTable;
+    }
+
+    /** Returns the enum types whose names and labels the index's expressions may mention. */
+    List<TypeDef> expressionTypes() {
+        return index().shape().isComputed()
+                ? TypeDef.usedBy(
+                        plannedTable.columns().stream().map(ColumnDef::type).toList())
+                : List.of();
+    }
+
+    ObjectName qualify(String name) {
+        return new ObjectName(plannedTable.name().schema(), name);
+    }
+
+    /** Returns the changes for {@code tip}, after checking them against the planned table and uncommitted DDL. */
+    List<CatalogChange> changesFor(DatabaseVersion tip, List<ActiveTransaction> transactions) {
+        TableDef current = tip.catalog().table(plannedTable.id());
+        if (current == null) {
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_TABLE, "table \"" + plannedTable.name().name() + "\" does not exist");
+        }
+        if (current.layout().schemaId() != plannedTable.layout().schemaId()
+                || !current.name().equals(plannedTable.name())
+                || !expressionTypes().stream()
+                        .allMatch(type -> type.equals(tip.catalog().object(type.id())))) {
+            throw schemaChanged();
+        }
+        List<CatalogChange> changes = changes(tip.catalog(), current);
+        Catalog registered = new Changes(changes, WriteSet.EMPTY, Map.of()).applyTo(tip.catalog());
+        for (ActiveTransaction transaction : transactions) {
+            if (conflicts(transaction, registered) && !conflicts(transaction, tip.catalog())) {
+                throw new TarnException(
+                                ErrorCode.OBJECT_IN_USE,
+                                "online build of \"" + index().name()
+                                        + "\" conflicts with an uncommitted schema change")
+                        .withDetail(
+                                "Transaction " + transaction.id() + " has dropped or altered an object that it needs.")
+                        .withHint("Retry after that transaction ends.");
+            }
+        }
+        return changes;
+    }
+
+    private static boolean conflicts(ActiveTransaction transaction, Catalog catalog) {
+        try {
+            transaction.checkPendingDdl(catalog);
+            return false;
+        } catch (TarnException e) {
+            return true;
+        }
+    }
+
+    private TarnException schemaChanged() {
+        return new TarnException(
+                        ErrorCode.SCHEMA_CHANGED,
+                        "table \"" + plannedTable.name().name() + "\" was altered concurrently")
+                .withHint("Retry the statement.");
+    }
+
+    /** Rejects a concurrent column rename, because index expressions refer to columns by name. */
+    void requireSameNames(TableDef current) {
+        for (int i = 0; i < current.columns().size(); i++) {
+            if (!current.columns()
+                    .get(i)
+                    .name()
+                    .equals(plannedTable.columns().get(i).name())) {
+                throw schemaChanged();
+            }
+        }
+    }
+
+    void requireFreeIndexName(Catalog catalog, String name) {
+        if (catalog.isNameInUse(qualify(name))) {
+            throw new TarnException(ErrorCode.DUPLICATE_TABLE, "relation \"" + name + "\" already exists");
+        }
+    }
+
+    void requireFreeConstraintName(TableDef table, String name) {
+        if (table.hasConstraint(name)) {
+            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "constraint \"" + name + "\" already exists");
+        }
+    }
+
+    /** Returns the registration for an index or a unique constraint. */
+    static Registration ofIndex(TableDef plannedTable, IndexDef index) {
+        return new Registration(plannedTable) {
+            @Override
+            List<LockKey> nameLocks() {
+                LockKey name = CatalogLocks.ofName(qualify(index.name()));
+                return index.constraint()
+                        ? List.of(name, CatalogLocks.ofConstraint(qualify(index.name())))
+                        : List.of(name);
+            }
+
+            @Override
+            List<CatalogChange> changes(Catalog catalog, TableDef table) {
+                if (index.shape().isComputed()) {
+                    requireSameNames(table);
+                }
+                requireFreeIndexName(catalog, index.name());
+                if (index.constraint()) {
+                    requireFreeConstraintName(table, index.name());
+                }
+                return List.of(new CatalogChange.CreateIndex(index));
+            }
+
+            @Override
+            IndexDef index() {
+                return index;
+            }
+
+            @Override
+            ForeignKeyValidator.@Nullable Target foreignKey() {
+                return null;
+            }
+        };
+    }
+
+    /**
+     * The registration for {@code ADD FOREIGN KEY ... ONLINE}. The key is enforced at once if an existing index starts
+     * with the referencing columns; otherwise a supporting index is built first.
+     */
+    static final class OfForeignKey extends Registration {
+        private final ForeignKeySpec spec;
+        private final long keyId;
+        private final long indexId;
+        private final SortedMap<String, String> options;
+        private IndexDef index;
+
+        /** Creates the registration. {@code indexId} is used only if the key needs a new index. */
+        OfForeignKey(
+                TableDef plannedTable,
+                ForeignKeySpec spec,
+                long keyId,
+                long indexId,
+                SortedMap<String, String> options) {
+            super(plannedTable);
+            this.spec = spec;
+            this.keyId = keyId;
+            this.indexId = indexId;
+            this.options = options;
+            this.index = index(keyId, spec.columns());
+        }
+
+        private IndexDef index(long id, List<Integer> columns) {
+            return index(id, spec.name(), plannedTable().id(), columns).withOptions(options);
+        }
+
+        private static IndexDef index(long id, String name, long tableId, List<Integer> columns) {
+            IndexSpec indexSpec = SupportingIndex.spec(name, columns);
+            return new IndexDef(id, name, tableId, indexSpec.shape(), true, IndexState.BUILDING);
+        }
+
+        /** Returns the index created for {@code key}, or a placeholder if the key uses an existing index. */
+        static IndexDef indexOrPlaceholder(TableDef table, ForeignKeyDef key) {
+            IndexDef supporting = table.index(key.supportingIndexId());
+            return supporting != null && supporting.isOwnedByForeignKey()
+                    ? supporting
+                    : index(key.id(), key.name(), table.id(), key.columns());
+        }
+
+        @Override
+        List<LockKey> nameLocks() {
+            return List.of(CatalogLocks.ofConstraint(qualify(spec.name())));
+        }
+
+        @Override
+        List<CatalogChange> changes(Catalog catalog, TableDef table) {
+            requireFreeConstraintName(table, spec.name());
+            ReferencedKey referenced = ReferencedKey.find(catalog, table, spec);
+            OptionalLong supporting = SupportingIndex.find(table, referenced.columns());
+            List<CatalogChange> changes = new ArrayList<>();
+            if (supporting.isEmpty()) {
+
+                index = index(indexId, referenced.columns());
+                changes.add(new CatalogChange.CreateIndex(index));
+            } else {
+                index = index(keyId, referenced.columns());
+            }
+            changes.add(new CatalogChange.AddForeignKey(
+                    table.id(),
+                    new ForeignKeyDef(
+                            keyId,
+                            spec.name(),
+                            referenced.columns(),
+                            referenced.table().id(),
+                            referenced.indexId(),
+                            spec.onDelete(),
+                            spec.onUpdate(),
+                            spec.deferrable(),
+                            spec.initiallyDeferred(),
+                            supporting.orElse(indexId),
+                            supporting.isEmpty() ? ForeignKeyState.BUILDING : ForeignKeyState.VALIDATING)));
+            return changes;
+        }
+
+        @Override
+        IndexDef index() {
+            return index;
+        }
+
+        @Override
+        ForeignKeyValidator.Target foreignKey() {
+            return new ForeignKeyValidator.Target(plannedTable().id(), keyId);
+        }
+    }
+
+    /** The registration for {@code REINDEX ... ONLINE}. It adds a hidden copy of the index that reserves no name. */
+    static final class OfReindex extends Registration {
+        private final long id;
+        private final long replacedId;
+        private final SortedMap<String, String> options;
+        private IndexDef index;
+
+        OfReindex(TableDef plannedTable, IndexDef replaced, long id, SortedMap<String, String> options) {
+            super(plannedTable);
+            this.id = id;
+            this.replacedId = replaced.id();
+            this.options = options;
+            this.index = copyOf(replaced);
+        }
+
+        private IndexDef copyOf(IndexDef replaced) {
+            return new IndexDef(
+                    id,
+                    replaced.name(),
+                    replaced.tableId(),
+                    replaced.shape(),
+                    replaced.constraint(),
+                    IndexState.BUILDING,
+                    options,
+                    replacedId);
+        }
+
+        @Override
+        List<LockKey> nameLocks() {
+            return List.of();
+        }
+
+        @Override
+        List<CatalogChange> changes(Catalog catalog, TableDef table) {
+            IndexDef replaced = table.index(replacedId);
+            if (replaced == null) {
+                throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "index \"" + index.name() + "\" does not exist");
+            }
+            if (!replaced.isActive()) {
+                throw new TarnException(
+                        ErrorCode.OBJECT_NOT_IN_STATE,
+                        "cannot reindex index \"" + replaced.name() + "\" while it is being built");
+            }
+            if (table.replacementOf(replacedId) != null) {
+                throw new TarnException(
+                                ErrorCode.OBJECT_IN_USE, "index \"" + replaced.name() + "\" is already being rebuilt")
+                        .withHint("Wait for the rebuild, or cancel it with ALTER INDEX " + replaced.name()
+                                + " CANCEL BUILD.");
+            }
+            index = copyOf(replaced);
+            return List.of(new CatalogChange.CreateIndex(index));
+        }
+
+        @Override
+        IndexDef index() {
+            return index;
+        }
+
+        @Override
+        ForeignKeyValidator.@Nullable Target foreignKey() {
+            return null;
+        }
+    }
+}

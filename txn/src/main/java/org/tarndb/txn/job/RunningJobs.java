@@ -1,0 +1,53 @@
+package org.tarndb.txn.job;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.version.DatabaseVersion;
+
+/**
+ * A registry that cancels running builds when their index is dropped. A build that is scanning or waiting would not
+ * otherwise notice the drop. Thread-safe.
+ */
+public final class RunningJobs {
+    private final List<Job> builds = new CopyOnWriteArrayList<>();
+    /** The last confirmed version. Guarded by the commit latch. */
+    private DatabaseVersion previous;
+
+    private volatile Signal changed = new Signal();
+
+    public RunningJobs(DatabaseVersion initial) {
+        this.previous = initial;
+    }
+
+    /** Returns the signal that the next change sets. Call before examining the state. */
+    Signal nextChange() {
+        Signal next = new Signal();
+        changed = next;
+        return next;
+    }
+
+    /** Reports that the set of builds that this node must run may have changed. */
+    void signalChange() {
+        changed.set();
+    }
+
+    void add(Job build) {
+        builds.add(build);
+    }
+
+    void remove(Job build) {
+        builds.remove(build);
+        signalChange();
+    }
+
+    /** Cancels the builds whose index is missing from a newly confirmed version. Requires the commit latch. */
+    public void onConfirmed(DatabaseVersion version) {
+        DatabaseVersion before = previous;
+        previous = version;
+        if (version.usableCatalog() != before.usableCatalog()) {
+            builds.forEach(build -> build.onCatalogChanged(before, version));
+            signalChange();
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package org.tarndb.txn.job;
+
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.txn.commit.KeyGuard;
+import org.tarndb.txn.commit.Preparation;
+
+/**
+ * The commit that completes a step. Under the commit latch, it applies the last few row changes and then stores the
+ * index tree and the new build cursor in the next version. It has no journal record.
+ */
+final class StepCommit implements Preparation {
+    /** A signal that abandons a prepare and leaves the tip unchanged. */
+    static final class AbandonedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Cause reason;
+
+        AbandonedException(Cause reason) {
+            super(null, null, false, false);
+            this.reason = reason;
+        }
+
+        Cause reason() {
+            return reason;
+        }
+    }
+
+    /** The reason why a commit cannot be applied to the current tip. */
+    sealed interface Cause {
+        /** Too many rows have changed; another catch-up round is needed. */
+        record TooFarBehind() implements Cause {}
+
+        /** The build cursor was rolled back, or the object being built was dropped. */
+        record Stale() implements Cause {}
+
+        record Conflicting(BuildState state, StepTree.Conflict conflict) implements Cause {}
+    }
+
+    /** The number of changes exempt from the time budget, since a retry would face about as many. */
+    static final int MIN_LATCHED_CHANGES = 64;
+
+    /** The number of rows between clock reads, which amounts to a few microseconds of work. */
+    private static final int CLOCK_INTERVAL = 4;
+
+    private final IndexDef index;
+    private final StepTree tree;
+    private final BuildCursor begin;
+    private final BuildCursor end;
+    private final JobOptions options;
+    private final Clock clock;
+    private final JobProgress progress;
+
+    StepCommit(
+            IndexDef index,
+            StepTree tree,
+            BuildCursor begin,
+            BuildCursor end,
+            JobOptions options,
+            Clock clock,
+            JobProgress progress) {
+        this.index = index;
+        this.tree = tree;
+        this.begin = begin;
+        this.end = end;
+        this.options = options;
+        this.clock = clock;
+        this.progress = progress;
+    }
+
+    @Override
+    public boolean isLocal() {
+        return true;
+    }
+
+    @Override
+    public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+        long start = clock.nanoTime();
+        try {
+            return install(tip, start);
+        } finally {
+            progress.recordLatchHold(clock.nanoTime() - start);
+        }
+    }
+
+    private DatabaseVersion install(DatabaseVersion tip, long startNanos) {
+        BuildState state = BuildState.find(tip, index);
+        if (state == null || state.index().cursor() != begin) {
+            throw new AbandonedException(new Cause.Stale());
+        }
+        if (!tree.isNear(state.rows())) {
+            throw new AbandonedException(new Cause.TooFarBehind());
+        }
+        if (!tree.isAt(state.rows())) {
+            StepTree.Conflict conflict = tree.catchUp(state.entries(), state.rows(), new Budget(startNanos));
+            if (conflict != null) {
+                throw new AbandonedException(new Cause.Conflicting(state, conflict));
+            }
+        }
+        return tip.withTable(
+                index.tableId(), state.tableVersion().withIndex(new IndexVersion(index.id(), tree.entries(), end)));
+    }
+
+    /** A listener that abandons the installation when it exceeds its row or time budget. */
+    private final class Budget implements StepTree.Listener {
+        private final long startNanos;
+        private int changes;
+        private int ticks;
+
+        Budget(long startNanos) {
+            this.startNanos = startNanos;
+        }
+
+        @Override
+        public void onChangeApplied() {
+            if (++changes >= options.maxLatchedChanges()) {
+                throw new AbandonedException(new Cause.TooFarBehind());
+            }
+            onRowProcessed();
+        }
+
+        @Override
+        public void onRowProcessed() {
+            if (++ticks % CLOCK_INTERVAL == 0
+                    && changes > MIN_LATCHED_CHANGES
+                    && clock.nanoTime() - startNanos > options.sliceNanos()) {
+                throw new AbandonedException(new Cause.TooFarBehind());
+            }
+        }
+    }
+}
