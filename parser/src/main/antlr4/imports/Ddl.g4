@@ -190,12 +190,12 @@ ifNotExists
     ;
 
 alterTable
-    : ALTER (TABLE | VIEW) ifExists? ONLY? qualifiedName alterTableAction (COMMA alterTableAction)*
+    : ALTER (TABLE | VIEW) ifExists? ONLY? qualifiedName alterTableAction (COMMA alterTableAction)* onlineClause?
     ;
 
 alterTableAction
     : ADD COLUMN? ifNotExists? columnDefinition                   # addColumn
-    | ADD tableConstraint onlineClause?                           # addConstraint
+    | ADD tableConstraint                                         # addConstraint
     | DROP COLUMN? ifExists? identifier dropBehavior?             # dropColumn
     | DROP CONSTRAINT ifExists? identifier dropBehavior?          # dropConstraint
     | ALTER COLUMN? identifier SET DEFAULT expression             # setDefault
@@ -229,7 +229,7 @@ indexKey
         (ASC | DESC)? (NULLS (FIRST | LAST))?
     ;
 
-// Requests a build that does not block writes.
+// Requests a background job that does not block writes.
 onlineClause
     : ONLINE NOWAIT? (WITH optionList)?
     ;
@@ -242,12 +242,8 @@ option
     : identifier EQUAL (value | DEFAULT)
     ;
 
-alterIndexBuild
-    : ALTER INDEX qualifiedName (PAUSE | RESUME | CANCEL) BUILD
-    ;
-
-alterIndexOptions
-    : ALTER INDEX qualifiedName SET optionList
+alterJob
+    : ALTER JOB qualifiedName (action=(PAUSE | RESUME | CANCEL) | action=SET optionList)
     ;
 
 reindex

@@ -108,7 +108,7 @@ class ShellTerminalTest {
             shell.expect("\\[#*\\.+] +\\d+% +[\\d,]+ rows/s +ETA \\d+:\\d\\d +scanning slow");
             shell.type(CTRL_C);
             assertContains("57014", shell.awaitPrompt());
-            assertContains("slow", shell.run("\\builds"));
+            assertContains("slow", shell.run("\\jobs"));
 
             shell.type("SELECT count(*) FROM t \\watch 0.01\r");
             shell.expect("(?s)20000.*20000");

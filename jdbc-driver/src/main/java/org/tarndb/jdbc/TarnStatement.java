@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.jdbc.metadata.MetadataColumns;
 import org.tarndb.jdbc.metadata.MetadataRows;
-import org.tarndb.planner.api.IndexBuildListener;
-import org.tarndb.planner.api.IndexBuildProgress;
+import org.tarndb.planner.api.JobListener;
+import org.tarndb.planner.api.JobProgress;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -35,10 +35,10 @@ import org.tarndb.storage.error.TarnException;
  * A JDBC statement and its current result. One thread at a time may use it, but any thread may call {@link #cancel()},
  * {@link #close()} and {@link #getWarnings()}.
  */
-class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopyStreams {
+class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     private static final long NO_UPDATE_COUNT = -1;
     private static final Parameters NO_PARAMETERS = new Parameters(0);
-    private static final IndexBuildListener IGNORE_PROGRESS = progress -> {};
+    private static final JobListener IGNORE_PROGRESS = progress -> {};
     private static final Consumer<String> IGNORE_WARNINGS = message -> {};
 
     private final List<String> batch = new ArrayList<>();
@@ -73,13 +73,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     private boolean poolable = this instanceof PreparedStatement;
 
     private volatile @Nullable SQLWarning warnings;
-    private volatile @Nullable IndexBuildListener buildListener;
-
-    /** The index build phases that the current execution has already reported as warnings. */
-    private final List<String> reportedPhases = new ArrayList<>();
-
-    /** The index build progress that the current execution has already reported, in tenths. */
-    private int reportedTenths;
+    private volatile @Nullable JobListener jobListener;
 
     TarnStatement(TarnConnection connection, boolean scrollable, int holdability) {
         this.holdability = holdability;
@@ -137,9 +131,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
             if (warnings != null) { // Avoids a volatile write in the common case.
                 warnings = null;
             }
-            reportedPhases.clear();
-            reportedTenths = 0;
-            connection.session().setBuildListener(this::onBuildProgress);
+            connection.session().setJobListener(this::onJobProgress);
             connection.session().setWarningListener(this::addWarning);
             connection.session().setMaxRows(maxRows);
             PreparedSql statement =
@@ -160,7 +152,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
             throw tookEffect ? lostResult(SqlErrors.of(e)) : SqlErrors.of(e);
         } finally {
             // An idle session must not keep this statement and its rows reachable.
-            connection.session().setBuildListener(IGNORE_PROGRESS);
+            connection.session().setJobListener(IGNORE_PROGRESS);
             connection.session().setWarningListener(IGNORE_WARNINGS);
             connection.session().setMaxRows(0);
             connection.finishAndUnlockSession();
@@ -680,9 +672,9 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     }
 
     @Override
-    public final void setIndexBuildListener(@Nullable IndexBuildListener listener) throws SQLException {
+    public final void setJobListener(@Nullable JobListener listener) throws SQLException {
         requireOpen();
-        buildListener = listener;
+        jobListener = listener;
     }
 
     @Override
@@ -705,17 +697,8 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         }
     }
 
-    /** Adds a warning for each new phase and each tenth of the rows, and forwards every report to the listener. */
-    private void onBuildProgress(IndexBuildProgress progress) {
-        int tenths = progress.rowsTotal() == 0 ? 0 : progress.percent() / 10;
-        if (!reportedPhases.contains(progress.phase()) || tenths > reportedTenths) {
-            reportedPhases.add(progress.phase());
-            reportedTenths = Math.max(reportedTenths, tenths);
-            addWarning("building index \"" + progress.schema() + "." + progress.index() + "\": " + progress.phase()
-                    + ", " + progress.rowsDone() + " of " + progress.rowsTotal() + " rows (" + progress.percent() + "%)"
-                    + (progress.waitReason() == null ? "" : ", waiting for " + progress.waitReason()));
-        }
-        IndexBuildListener listener = buildListener;
+    private void onJobProgress(JobProgress progress) {
+        JobListener listener = jobListener;
         if (listener != null) {
             listener.onProgress(progress);
         }

@@ -67,9 +67,7 @@ class BuildStatementOutcomesTest {
             long delayNanos = TimeUnit.MICROSECONDS.toNanos(round * 250L);
             try (Statement statement = connection.createStatement()) {
                 if (round == 0) {
-                    statement
-                            .unwrap(IndexBuildWatcher.class)
-                            .setIndexBuildListener(progress -> cancel(statement, started, 0));
+                    statement.unwrap(JobWatcher.class).setJobListener(progress -> cancel(statement, started, 0));
                 }
                 Thread canceler = new Thread(() -> cancel(statement, started, delayNanos));
                 canceler.start();
@@ -111,8 +109,8 @@ class BuildStatementOutcomesTest {
     }
 
     private String phase(String name) throws SQLException {
-        try (ResultSet builds = sql.executeQuery(
-                "SELECT phase FROM information_schema.tarn_index_builds WHERE index_name = '" + name + "'")) {
+        try (ResultSet builds =
+                sql.executeQuery("SELECT phase FROM information_schema.tarn_jobs WHERE name = '" + name + "'")) {
             assertTrue(builds.next());
             return builds.getString(1);
         }
@@ -160,8 +158,8 @@ class BuildStatementOutcomesTest {
                 "ALTER TABLE t ADD CONSTRAINT x UNIQUE (b) ONLINE",
                 "REINDEX INDEX y ONLINE",
                 "REINDEX TABLE t ONLINE",
-                "ALTER INDEX y CANCEL BUILD",
-                "ALTER INDEX y SET (max_rows_per_second = 1)"
+                "ALTER JOB y CANCEL",
+                "ALTER JOB y SET (max_rows_per_second = 1)"
             }) {
                 assertEquals(
                         "25006",

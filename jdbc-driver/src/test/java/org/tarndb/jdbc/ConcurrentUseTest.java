@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ConcurrentUseTest {
     private static final String UPDATE = "UPDATE t SET v = v + 1 WHERE id = 1";
-    private static final String BUILDS = "SELECT phase FROM information_schema.tarn_index_builds";
+    private static final String BUILDS = "SELECT phase FROM information_schema.tarn_jobs";
 
     private final ExecutorService executor = Executors.newCachedThreadPool();
     private String url;
@@ -227,7 +227,7 @@ class ConcurrentUseTest {
                 () -> statement.executeUpdate("CREATE INDEX i ON t (v) WITH (max_rows_per_second = 1) ONLINE"));
         Sql.await(() -> work.isDone() || !column(holder, BUILDS).isEmpty());
         assertEquals("08007", failsAfter(work, waiter).getSQLState());
-        run(holder, "ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
+        run(holder, "ALTER JOB i SET (max_rows_per_second = DEFAULT)");
         Sql.await(() -> column(holder, BUILDS).equals(List.of("DONE")));
     }
 

@@ -115,7 +115,7 @@ class DatabaseMetaDataTest {
     void listsSystemViews() throws Exception {
         List<@Nullable Object> views =
                 column(metadata.getTables(null, "information_schema", null, new String[] {"VIEW"}), 3);
-        assertTrue(views.containsAll(List.of("columns", "tables", "tarn_index_builds")), views.toString());
+        assertTrue(views.containsAll(List.of("columns", "tables", "tarn_jobs")), views.toString());
         assertTrue(column(metadata.getTables(null, null, null, null), 3).containsAll(List.of("parts", "tables")));
         assertEquals(
                 List.of("catalog_name", "schema_name"),

@@ -87,8 +87,8 @@ class ForkTest {
         run(template, "INSERT INTO keyless SELECT generate_series(2, 5000)");
         run(template, "CREATE UNIQUE INDEX i ON keyless (v) WITH (max_rows_per_second = 1) ONLINE NOWAIT");
         try (Connection fork = connect(";template=" + name)) {
-            run(fork, "ALTER INDEX i SET (max_rows_per_second = 100000000)");
-            Sql.await(() -> column(fork, "SELECT phase FROM information_schema.tarn_index_builds")
+            run(fork, "ALTER JOB i SET (max_rows_per_second = 100000000)");
+            Sql.await(() -> column(fork, "SELECT phase FROM information_schema.tarn_jobs")
                     .contains("DONE"));
             assertState("23505", () -> run(fork, "INSERT INTO keyless VALUES (4000)"));
         }

@@ -3,7 +3,6 @@ package org.tarndb.jdbc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tarndb.planner.api.IndexBuildProgress;
+import org.tarndb.planner.api.JobProgress;
 
 /** Tests monitoring and controlling online builds through JDBC. A limit of one row per second keeps them running. */
 @Timeout(60)
@@ -40,7 +38,7 @@ class IndexBuildTest {
     private static final int ROWS = 3000;
     private static final String CREATE = "CREATE INDEX i ON t (v) ONLINE";
     private static final String CREATE_SLOWLY = CREATE + " WITH (max_rows_per_second = 1)";
-    private static final String PHASE = "SELECT phase FROM information_schema.tarn_index_builds WHERE index_name = 'i'";
+    private static final String PHASE = "SELECT phase FROM information_schema.tarn_jobs WHERE name = 'i'";
 
     @TempDir
     Path directory;
@@ -99,51 +97,35 @@ class IndexBuildTest {
             try (Connection pooled = pool.getConnection();
                     Statement statement = pooled.createStatement()) {
                 fill(pooled);
-                List<IndexBuildProgress> reports = new ArrayList<>();
+                List<JobProgress> reports = new ArrayList<>();
                 Thread caller = Thread.currentThread();
-                statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(progress -> {
+                statement.unwrap(JobWatcher.class).setJobListener(progress -> {
                     assertSame(caller, Thread.currentThread());
                     reports.add(progress);
                 });
                 assertNull(statement.getWarnings());
                 statement.execute("CREATE UNIQUE INDEX i ON t (v) ONLINE");
-                IndexBuildProgress last = reports.get(reports.size() - 1);
+                JobProgress last = reports.get(reports.size() - 1);
                 assertEquals("DONE", last.phase());
                 assertEquals(ROWS, last.rowsDone());
                 assertEquals(ROWS, last.rowsTotal());
                 assertEquals(100, last.percent());
-                assertEquals("public.t.i", last.schema() + "." + last.table() + "." + last.index());
-                List<String> warnings = new ArrayList<>();
-                for (SQLWarning warning = statement.getWarnings();
-                        warning != null;
-                        warning = warning.getNextWarning()) {
-                    assertEquals("01000", warning.getSQLState());
-                    warnings.add(warning.getMessage());
-                }
-                assertTrue(
-                        warnings.get(warnings.size() - 1).contains("\"public.i\": DONE, 3000 of 3000 rows (100%)"),
-                        warnings::toString);
-                statement.execute("SELECT 1");
-                assertNull(statement.getWarnings(), "each execution must clear the warnings");
-                statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(null);
+                assertEquals("public.t.i", last.schema() + "." + last.table() + "." + last.name());
+                assertNull(statement.getWarnings(), "migration tools log every warning");
+                statement.unwrap(JobWatcher.class).setJobListener(null);
                 int before = reports.size();
                 statement.execute("CREATE INDEX j ON t (v) ONLINE");
                 assertEquals(before, reports.size());
-                statement.clearWarnings();
-                assertNull(statement.getWarnings());
             }
         }
     }
 
     @Test
-    void anotherThreadReadsTheWarningsAndCancels() throws SQLException {
+    void anotherThreadCancels() throws SQLException {
         try (Connection other = DriverManager.getConnection(url);
                 Statement statement = other.createStatement()) {
             Future<Boolean> create = executor.submit(() -> statement.execute(CREATE_SLOWLY));
-            Sql.await(() -> statement.getWarnings() != null);
-            SQLWarning first = statement.getWarnings();
-            assertNotNull(first);
-            assertTrue(String.valueOf(first.getMessage()).contains("index \"public.i\": "), first::toString);
+            awaitPhase("SCANNING");
             statement.cancel();
             assertEquals("57014", failure(create).getSQLState());
             awaitPhase("CANCELED");
@@ -155,7 +137,7 @@ class IndexBuildTest {
     @Test
     void listenerCanCancel() throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(progress -> {
+            statement.unwrap(JobWatcher.class).setJobListener(progress -> {
                 try {
                     statement.cancel();
                 } catch (SQLException e) {
@@ -171,14 +153,14 @@ class IndexBuildTest {
     @Test
     void buildSurvivesListenerFailure() throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(progress -> {
+            statement.unwrap(JobWatcher.class).setJobListener(progress -> {
                 throw new IllegalStateException("listener failure");
             });
             SQLException e = assertThrows(SQLException.class, () -> statement.execute(CREATE_SLOWLY));
             assertEquals("08007", e.getSQLState());
             assertTrue(String.valueOf(e.getMessage()).contains("listener failure"), e.getMessage());
         }
-        run(connection, "ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
+        run(connection, "ALTER JOB i SET (max_rows_per_second = DEFAULT)");
         awaitPhase("DONE");
         assertConsistent();
     }
@@ -192,7 +174,7 @@ class IndexBuildTest {
                 runner[0] = Thread.currentThread();
                 return statement.execute(CREATE_SLOWLY);
             });
-            Sql.await(() -> statement.getWarnings() != null);
+            awaitPhase("SCANNING");
             runner[0].interrupt();
             assertEquals("08007", failure(create).getSQLState());
             awaitPhase("SCANNING");
@@ -200,9 +182,9 @@ class IndexBuildTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ALTER INDEX i CANCEL BUILD", "DROP INDEX i", "DROP TABLE t"})
+    @ValueSource(strings = {"ALTER JOB i CANCEL", "DROP INDEX i", "DROP TABLE t"})
     void cancelAndDropEndBuild(String end) throws SQLException {
-        for (String pause : List.of("ALTER INDEX i RESUME BUILD", "ALTER INDEX i PAUSE BUILD")) {
+        for (String pause : List.of("ALTER JOB i RESUME", "ALTER JOB i PAUSE")) {
             run(connection, CREATE_SLOWLY.replace("ONLINE", "ONLINE NOWAIT"));
             run(connection, pause);
             run(connection, end);
@@ -227,7 +209,7 @@ class IndexBuildTest {
             }
         }
         awaitPhase("SCANNING");
-        run(connection, "ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
+        run(connection, "ALTER JOB i SET (max_rows_per_second = DEFAULT)");
         awaitPhase("DONE");
         assertConsistent();
     }
@@ -237,19 +219,17 @@ class IndexBuildTest {
     void buildResumesAfterReopen(boolean paused) throws SQLException {
         run(connection, CREATE_SLOWLY.replace("ONLINE", "ONLINE NOWAIT"));
         if (paused) {
-            run(connection, "ALTER INDEX i PAUSE BUILD");
+            run(connection, "ALTER JOB i PAUSE");
         }
         run(connection, "SHUTDOWN");
         connection.close();
         connection = DriverManager.getConnection(url);
         awaitPhase(paused ? "PAUSED" : "SCANNING");
-        assertEquals(
-                List.of(1L),
-                column(connection, "SELECT max_rows_per_second FROM information_schema.tarn_index_builds"));
+        assertEquals(List.of(1L), column(connection, "SELECT max_rows_per_second FROM information_schema.tarn_jobs"));
         run(connection, "INSERT INTO t VALUES (-1, -1)");
-        run(connection, "ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
+        run(connection, "ALTER JOB i SET (max_rows_per_second = DEFAULT)");
         if (paused) {
-            run(connection, "ALTER INDEX i RESUME BUILD");
+            run(connection, "ALTER JOB i RESUME");
         }
         awaitPhase("DONE");
         assertConsistent();

@@ -22,7 +22,7 @@ import org.tarndb.storage.testkit.ChildJvm;
 @Timeout(120)
 class KilledBuildTest {
     private static final int ROWS = 3000;
-    private static final String PHASE = "SELECT phase FROM information_schema.tarn_index_builds";
+    private static final String PHASE = "SELECT phase FROM information_schema.tarn_jobs";
 
     @TempDir
     Path directory;
@@ -35,9 +35,9 @@ class KilledBuildTest {
         try (Connection connection = DriverManager.getConnection(url)) {
             Sql.await(() -> column(connection, PHASE).contains(paused ? "PAUSED" : "SCANNING"));
             assertEquals(List.of(ROWS), column(connection, "SELECT CAST(COUNT(*) AS INT) FROM t"));
-            run(connection, "ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
+            run(connection, "ALTER JOB i SET (max_rows_per_second = DEFAULT)");
             if (paused) {
-                run(connection, "ALTER INDEX i RESUME BUILD");
+                run(connection, "ALTER JOB i RESUME");
             }
             Sql.await(() -> column(connection, PHASE).contains("DONE"));
             assertTrue(column(connection, "CHECK TABLE t").stream().allMatch("OK"::equals));
@@ -78,7 +78,7 @@ class KilledBuildTest {
                 run(connection, insert.toString());
                 run(connection, "CREATE UNIQUE INDEX i ON t (v) ONLINE NOWAIT WITH (max_rows_per_second = 1)");
                 if (Boolean.parseBoolean(arguments[1])) {
-                    run(connection, "ALTER INDEX i PAUSE BUILD");
+                    run(connection, "ALTER JOB i PAUSE");
                 }
                 System.out.println(BUILD_STARTED);
                 Thread.currentThread().join();

@@ -102,7 +102,7 @@ class LateErrorTest {
     @Test
     void closeDuringSuccessfulExecutionKeepsUpdateCount() throws SQLException {
         PreparedStatement create = connection.prepareStatement("CREATE INDEX i ON t (a) ONLINE");
-        create.unwrap(IndexBuildWatcher.class).setIndexBuildListener(progress -> {
+        create.unwrap(JobWatcher.class).setJobListener(progress -> {
             try {
                 create.close();
             } catch (SQLException e) {

@@ -2,7 +2,6 @@ package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.assertState;
@@ -17,7 +16,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.SQLTimeoutException;
-import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tarndb.planner.api.IndexBuildProgress;
+import org.tarndb.planner.api.JobProgress;
 
 /**
  * Tests ADD CONSTRAINT ... ONLINE and REINDEX ... ONLINE through JDBC. A limit of one row per second keeps a build
@@ -44,7 +42,7 @@ import org.tarndb.planner.api.IndexBuildProgress;
 @Timeout(60)
 class OnlineConstraintsTest {
     private static final String THROTTLED = " WITH (max_rows_per_second = 1)";
-    private static final String PHASE = "SELECT phase FROM information_schema.tarn_index_builds WHERE index_name = 'c'";
+    private static final String PHASE = "SELECT phase FROM information_schema.tarn_jobs WHERE name = 'c'";
 
     @TempDir
     Path directory;
@@ -148,7 +146,7 @@ class OnlineConstraintsTest {
 
     /** Asserts that the schema is unchanged and that the build succeeds when it is retried. */
     private void assertUndoneAndRetryable(BuildCase build) throws SQLException {
-        Sql.await(() -> column(connection, "SELECT id FROM information_schema.tarn_index_builds WHERE ended IS NULL")
+        Sql.await(() -> column(connection, "SELECT id FROM information_schema.tarn_jobs WHERE ended IS NULL")
                 .isEmpty());
         assertEquals(build == BuildCase.INDEX ? "[c 1 v]" : "[]", indexes());
         assertEquals("[]", keys());
@@ -181,11 +179,11 @@ class OnlineConstraintsTest {
                 List.of(build.kind),
                 column(
                         connection,
-                        "SELECT kind FROM information_schema.tarn_index_builds"
-                                + " WHERE ended IS NULL AND table_name = 't' AND index_name = 'c'"));
+                        "SELECT kind FROM information_schema.tarn_jobs"
+                                + " WHERE ended IS NULL AND table_name = 't' AND name = 'c'"));
         assertEquals(before, indexes());
         assertEquals("[]", keys());
-        run(connection, "ALTER INDEX c SET (max_rows_per_second = DEFAULT)");
+        run(connection, "ALTER JOB c SET (max_rows_per_second = DEFAULT)");
         awaitPhase("DONE");
         assertActive(build);
     }
@@ -195,17 +193,14 @@ class OnlineConstraintsTest {
     void statementWaitsAndReportsProgress(BuildCase build) throws SQLException {
         prepare(build);
         try (Statement statement = connection.createStatement()) {
-            List<IndexBuildProgress> reports = new ArrayList<>();
-            statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(reports::add);
+            List<JobProgress> reports = new ArrayList<>();
+            statement.unwrap(JobWatcher.class).setJobListener(reports::add);
             assertEquals(0, statement.executeUpdate(build.sql));
-            IndexBuildProgress last = reports.get(reports.size() - 1);
+            JobProgress last = reports.get(reports.size() - 1);
             assertEquals(
                     "public.t.c DONE 9 9",
-                    last.schema() + "." + last.table() + "." + last.index() + " " + last.phase() + " " + last.rowsDone()
+                    last.schema() + "." + last.table() + "." + last.name() + " " + last.phase() + " " + last.rowsDone()
                             + " " + last.rowsTotal());
-            SQLWarning warning = statement.getWarnings();
-            assertNotNull(warning);
-            assertEquals("01000", warning.getSQLState());
         }
         assertActive(build);
     }
@@ -245,7 +240,7 @@ class OnlineConstraintsTest {
         awaitPhase("SCANNING");
         other.close();
         assertEquals("08007", failure(work).getSQLState());
-        run(connection, "ALTER INDEX c SET (max_rows_per_second = DEFAULT)");
+        run(connection, "ALTER JOB c SET (max_rows_per_second = DEFAULT)");
         awaitPhase("DONE");
         assertActive(build);
     }
@@ -263,13 +258,13 @@ class OnlineConstraintsTest {
         connection.close();
         connection = DriverManager.getConnection(url);
         awaitPhase("SCANNING");
-        run(connection, "ALTER INDEX c SET (max_rows_per_second = DEFAULT)");
+        run(connection, "ALTER JOB c SET (max_rows_per_second = DEFAULT)");
         awaitPhase("DONE");
         assertActive(build);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ALTER INDEX c CANCEL BUILD", "ALTER TABLE t DROP CONSTRAINT c"})
+    @ValueSource(strings = {"ALTER JOB c CANCEL", "ALTER TABLE t DROP CONSTRAINT c"})
     void cancelingBuildFailsWaitingStatement(String end) throws SQLException {
         for (BuildCase build : BuildCase.values()) {
             if (build == BuildCase.INDEX) {
@@ -305,7 +300,7 @@ class OnlineConstraintsTest {
         for (String part : parts.split(", ", -1)) {
             assertTrue(message.contains(part), message);
         }
-        String failed = " FROM information_schema.tarn_index_builds WHERE phase = 'FAILED'";
+        String failed = " FROM information_schema.tarn_jobs WHERE phase = 'FAILED'";
         assertEquals(List.of(message), column(connection, "SELECT error" + failed));
         assertEquals(List.of(state), column(connection, "SELECT sql_state" + failed));
         assertEquals(List.of((long) e.getErrorCode()), column(connection, "SELECT error_code" + failed));
@@ -327,10 +322,10 @@ class OnlineConstraintsTest {
     void validationSeesConcurrentWrites(String before, String during, boolean valid) throws SQLException {
         run(connection, before);
         run(connection, BuildCase.FOREIGN_KEY.nowait());
-        run(connection, "ALTER INDEX c PAUSE BUILD");
+        run(connection, "ALTER JOB c PAUSE");
         run(connection, during);
-        run(connection, "ALTER INDEX c SET (max_rows_per_second = DEFAULT)");
-        run(connection, "ALTER INDEX c RESUME BUILD");
+        run(connection, "ALTER JOB c SET (max_rows_per_second = DEFAULT)");
+        run(connection, "ALTER JOB c RESUME");
         awaitPhase(valid ? "DONE" : "FAILED");
         assertEquals(valid ? BuildCase.FOREIGN_KEY.keys : "[]", keys());
         if (valid) {

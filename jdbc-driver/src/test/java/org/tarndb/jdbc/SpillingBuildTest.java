@@ -39,7 +39,7 @@ import org.tarndb.txn.Database;
 class SpillingBuildTest {
     private static final int KEY_LENGTH = 8000;
     private static final String ONLINE = "CREATE UNIQUE INDEX i ON t (v) ONLINE WITH (memory = '1MB')";
-    private static final String VIEW = " FROM information_schema.tarn_index_builds ORDER BY started, id";
+    private static final String VIEW = " FROM information_schema.tarn_jobs ORDER BY started, id";
     private static final Path DATABASE_DIRECTORY = Path.of("/db").toAbsolutePath();
     private static final Path TEMP_DIRECTORY = DATABASE_DIRECTORY.resolve("tmp");
 
@@ -254,10 +254,10 @@ class SpillingBuildTest {
             long spilled = (Long) view("spilled_bytes").get(0);
             assertTrue(spilled > (long) rows * KEY_LENGTH, "all entries should be spilled: " + spilled);
             if (pause) {
-                run(connection, "ALTER INDEX i PAUSE BUILD");
+                run(connection, "ALTER JOB i PAUSE");
             } else {
                 // The cancel takes effect, but the statement times out waiting for the blocked merge.
-                try (PreparedStatement cancel = connection.prepareStatement("ALTER INDEX i CANCEL BUILD")) {
+                try (PreparedStatement cancel = connection.prepareStatement("ALTER JOB i CANCEL")) {
                     cancel.setQueryTimeout(1);
                     assertState("08007", cancel::execute);
                 }
@@ -267,7 +267,7 @@ class SpillingBuildTest {
         if (pause) {
             awaitState("PAUSED RESUME");
             assertEquals(List.of(rows), view("CAST(rows_done AS INT)"));
-            run(connection, "ALTER INDEX i RESUME BUILD");
+            run(connection, "ALTER JOB i RESUME");
             awaitState("DONE ");
             assertConsistent(rows);
         } else {

@@ -3,7 +3,6 @@ package org.tarndb.parser;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.tarndb.parser.ast.statement.AlterTable;
-import org.tarndb.parser.ast.statement.AlterTableAction.AddConstraint;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.Reindex;
@@ -28,9 +27,7 @@ public final class OnlineStatements {
                     || (statement instanceof Reindex reindex && reindex.online() != null)
                     || (statement instanceof Drop
                             && DROP_CONCURRENTLY.matcher(text).find())
-                    || (statement instanceof AlterTable alter
-                            && alter.actions().stream()
-                                    .anyMatch(action -> action instanceof AddConstraint add && add.online() != null));
+                    || (statement instanceof AlterTable alter && alter.online() != null);
         } catch (ParseException e) {
             // Executing the statement reports the error.
             return false;

@@ -22,14 +22,14 @@ final class DatabaseMetrics {
         metrics.gauge("memory.history", Metrics.BYTES, "Versions kept for time travel", runtime.memory::historyBytes);
         metrics.gauge("memory.limit", Metrics.BYTES, "The memory_limit property", runtime.memory::limitBytes);
         metrics.gauge(
-                "index.builds.active",
-                "builds",
-                "Running online builds",
+                "jobs.active",
+                "jobs",
+                "Running online jobs",
                 () -> runningBuilds(runtime).count());
         metrics.gauge(
-                "index.builds.remaining",
+                "jobs.remaining",
                 "rows",
-                "Rows that online builds have yet to scan",
+                "Rows that online jobs have yet to scan",
                 () -> runningBuilds(runtime)
                         .mapToLong(build -> Math.max(0, build.rowsTotal() - build.rowsDone()))
                         .sum());

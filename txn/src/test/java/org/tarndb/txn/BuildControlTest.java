@@ -27,12 +27,12 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.JobWait;
-import org.tarndb.txn.job.Job;
 
 /** Tests monitoring and controlling builds: progress, wait reasons, rate limits, pausing and canceling. */
 class BuildControlTest {
@@ -91,8 +91,7 @@ class BuildControlTest {
     private static void finish(TestDatabase db, Job build) {
         db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
-        assertEquals(
-                JobPhase.DONE, build.status().phase(), () -> build.status().toString());
+        assertEquals(JobPhase.DONE, build.status().phase(), () -> build.status().toString());
     }
 
     @Test
@@ -334,8 +333,7 @@ class BuildControlTest {
             Call<Job> create = fixture.db
                     .scheduler
                     .actor("session")
-                    .call(() ->
-                            fixture.db.database.jobs().start(fixture.db.table(), TestDatabase.indexOnB("I", true)));
+                    .call(() -> fixture.db.database.jobs().start(fixture.db.table(), TestDatabase.indexOnB("I", true)));
             Job build = fixture.db.database.jobs().find(BuildFixture.INDEX);
             assertNotNull(build);
             Transaction ddl = fixture.db.begin();
@@ -364,8 +362,7 @@ class BuildControlTest {
             Call<Job> create = fixture.db
                     .scheduler
                     .actor("session")
-                    .call(() ->
-                            fixture.db.database.jobs().start(fixture.db.table(), TestDatabase.indexOnB("I", true)));
+                    .call(() -> fixture.db.database.jobs().start(fixture.db.table(), TestDatabase.indexOnB("I", true)));
             Job build = fixture.db.database.jobs().find(BuildFixture.INDEX);
             assertNotNull(build);
             writer.failJournalWrite();

@@ -26,10 +26,10 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobStatus;
-import org.tarndb.txn.job.Job;
 
 /** Tests builds whose sort spills to temporary files, including disk failures. */
 class SpillingBuildTest {

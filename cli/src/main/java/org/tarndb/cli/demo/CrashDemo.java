@@ -118,8 +118,8 @@ final class CrashDemo {
     private static boolean awaitResumedBuild(Connection connection, Console.ProgressBar bar)
             throws SQLException, InterruptedException {
         try (PreparedStatement query = connection.prepareStatement(
-                "SELECT rows_done, rows_total, ended, error FROM information_schema.tarn_index_builds"
-                        + " WHERE table_schema = 'tarn_demo' AND index_name = ?")) {
+                "SELECT rows_done, rows_total, ended, error FROM information_schema.tarn_jobs"
+                        + " WHERE table_schema = 'tarn_demo' AND name = ?")) {
             query.setString(1, INDEX.indexName());
             while (true) {
                 try (ResultSet build = query.executeQuery()) {

@@ -14,10 +14,10 @@ import org.tarndb.cli.shell.output.Screen;
 
 /** The backslash commands that list and describe objects. */
 final class CatalogCommands {
-    private static final String BUILDS = """
-            SELECT index_name AS index, table_name AS table, lower(phase) AS phase, rows_done AS done,
+    private static final String JOBS = """
+            SELECT name, table_name AS table, lower(phase) AS phase, rows_done AS done,
                 rows_total AS total, rows_per_second AS "rows/s", coalesce(error, wait_reason, '') AS detail
-            FROM information_schema.tarn_index_builds ORDER BY id""";
+            FROM information_schema.tarn_jobs ORDER BY id""";
     /** A constraint or an index in the output of SHOW CREATE TABLE. */
     private static final Pattern DETAIL =
             Pattern.compile("(?m)^(?:    |ALTER TABLE .*? ADD |CREATE )((?:CONSTRAINT|(?:UNIQUE )?INDEX) .*?)[,;]?$");
@@ -45,8 +45,8 @@ final class CatalogCommands {
                 row -> true);
     }
 
-    void listBuilds() throws SQLException, IOException {
-        client.print(BUILDS, row -> true);
+    void listJobs() throws SQLException, IOException {
+        client.print(JOBS, row -> true);
     }
 
     /** Describes a table or view, or lists all of them if the name is empty. */

@@ -114,9 +114,9 @@ final class Client implements AutoCloseable {
     }
 
     private void executeAndPrint(Statement statement, ScriptEntry entry) throws SQLException, IOException {
-        Progress.Source build = driver.watchBuild(statement);
+        Progress.Source job = driver.watchJob(statement);
         boolean hasRows;
-        try (Progress bar = output.progress(entry.verb().equals("PUBLISH") ? this::publishStatus : build)) {
+        try (Progress bar = output.progress(entry.verb().equals("PUBLISH") ? this::publishStatus : job)) {
             hasRows = statement.execute(entry.text());
         }
         if (!isOpen()) {
@@ -131,10 +131,7 @@ final class Client implements AutoCloseable {
         } else {
             output.status(entry.tag(statement.getLargeUpdateCount()));
         }
-        // The warnings of an online build only repeat its progress.
-        if (build.poll() == null) {
-            printWarnings(statement.getWarnings());
-        }
+        printWarnings(statement.getWarnings());
     }
 
     private void printWarnings(@Nullable SQLWarning first) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.shell.output.Progress;
 import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.jdbc.CopyStreams;
-import org.tarndb.jdbc.IndexBuildWatcher;
+import org.tarndb.jdbc.JobWatcher;
 import org.tarndb.jdbc.TransactionProbe;
 
 /** The shell's access to a database in its own process. */
@@ -49,11 +49,11 @@ record EmbeddedDriver(DatabaseUrl url) implements ShellDriver {
     }
 
     @Override
-    public Progress.Source watchBuild(Statement statement) throws SQLException {
+    public Progress.Source watchJob(Statement statement) throws SQLException {
         AtomicReference<Progress.@Nullable Status> latest = new AtomicReference<>();
         statement
-                .unwrap(IndexBuildWatcher.class)
-                .setIndexBuildListener(build -> latest.set(new Progress.Status(
+                .unwrap(JobWatcher.class)
+                .setJobListener(build -> latest.set(new Progress.Status(
                         build.activity(), build.rowsDone(), build.rowsTotal(), build.rowsPerSecond(), "rows")));
         return latest::get;
     }

@@ -14,7 +14,7 @@ enum MetaCommand {
     DT("[PATTERN]", "List tables; * and ? are wildcards"),
     DV("[PATTERN]", "List views"),
     DI("[PATTERN]", "List indexes"),
-    BUILDS("", "List online index builds"),
+    JOBS("", "List online schema changes"),
     CONNECTIONS("", "List the server's connections"),
     IMPORT("FILE TABLE [OPT...]", "Load a CSV file; options: delimiter=C, encoding=NAME"),
     I("FILE", "Run a script"),

@@ -193,7 +193,7 @@ final class Shell {
             case DT -> catalog.listRelations("table", first);
             case DV -> catalog.listRelations("view", first);
             case DI -> catalog.listIndexes(first);
-            case BUILDS -> catalog.listBuilds();
+            case JOBS -> catalog.listJobs();
             case CONNECTIONS -> catalog.listConnections();
             case IMPORT ->
                 timed(new CsvImport(

@@ -53,7 +53,7 @@ public interface ShellDriver {
     void copyOut(Statement statement, String sql, Writer data) throws SQLException, IOException;
 
     /** Returns the progress of any index build that the statement's next execution waits for. */
-    Progress.Source watchBuild(Statement statement) throws SQLException;
+    Progress.Source watchJob(Statement statement) throws SQLException;
 
     /** Cancels a running statement from another thread. */
     default void cancel(Statement statement) throws SQLException {

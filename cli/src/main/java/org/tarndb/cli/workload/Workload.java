@@ -18,7 +18,7 @@ import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.Console;
 import org.tarndb.cli.workload.Latencies.Phase;
 import org.tarndb.cli.workload.OrderWriter.UniqueIndexState;
-import org.tarndb.jdbc.IndexBuildWatcher;
+import org.tarndb.jdbc.JobWatcher;
 
 /**
  * A loaded orders table and its writers. Each measurement starts the writers, runs one operation, stops the writers and
@@ -114,9 +114,8 @@ public final class Workload implements AutoCloseable {
                 if (target.isTarn()) {
                     // The row count is zero until the scan starts.
                     statement
-                            .unwrap(IndexBuildWatcher.class)
-                            .setIndexBuildListener(
-                                    build -> progress.accept(build.rowsTotal() == 0 ? 0 : build.percent()));
+                            .unwrap(JobWatcher.class)
+                            .setJobListener(build -> progress.accept(build.rowsTotal() == 0 ? 0 : build.percent()));
                 }
                 statement.execute(sql);
                 return;

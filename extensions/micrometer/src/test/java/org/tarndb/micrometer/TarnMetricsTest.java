@@ -53,7 +53,7 @@ class TarnMetricsTest {
                 assertTrue(value("journal.syncs") >= 1);
                 assertEquals(0, value("limbo.depth"));
                 first.execute("CREATE INDEX ON t (id) WITH (max_rows_per_second = 1) ONLINE NOWAIT");
-                assertEquals(1, value("index.builds.active"));
+                assertEquals(1, value("jobs.active"));
             }
             metrics.close();
             assertEquals(List.of(), registry.getMeters());

@@ -70,8 +70,7 @@ class ClusterTest {
     private void awaitBuildOnAllNodes(String observer, String condition) throws Exception {
         cluster.await(() -> cluster.run(
                         observer,
-                        "SELECT node FROM information_schema.tarn_index_build_nodes WHERE " + condition
-                                + " ORDER BY node")
+                        "SELECT node FROM information_schema.tarn_job_nodes WHERE " + condition + " ORDER BY node")
                 .equals("a,b,c"));
     }
 
@@ -113,7 +112,7 @@ class ClusterTest {
         cluster.run(leader, "SELECT tarn_cluster_transfer('" + follower + "')");
         assertEquals(follower, cluster.leader());
         assertEquals("committed", cluster.run(follower, "SELECT tarn_transaction_status('" + unchanged + "')"));
-        cluster.run(follower, "ALTER INDEX slow SET (max_rows_per_second = DEFAULT)");
+        cluster.run(follower, "ALTER JOB slow SET (max_rows_per_second = DEFAULT)");
         awaitBuildOnAllNodes(follower, "is_built = 'YES'");
         assertFails("42710", "ann", () -> cluster.run(follower, "CREATE USER ann"));
         Path backups = directory.resolve("backups");

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.tarndb.planner.api.IndexBuildProgress;
+import org.tarndb.planner.api.JobProgress;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Session;
 import org.tarndb.server.protocol.MessageWriter;
@@ -56,7 +56,7 @@ final class Notices {
         this.clock = clock;
         session.setWarningListener(message -> send(Severity.WARNING, message));
         remote.setNoticeListener(message -> send(Severity.NOTICE, message));
-        session.setBuildListener(this::reportProgress);
+        session.setJobListener(this::reportProgress);
     }
 
     /** Ends a query by sending ParameterStatus for each setting that has changed. */
@@ -75,7 +75,7 @@ final class Notices {
     }
 
     /** Sends an occasional NOTICE for a person to read, and the other updates as DEBUG for a progress bar. */
-    private void reportProgress(IndexBuildProgress progress) {
+    private void reportProgress(JobProgress progress) {
         long nowNanos = clock.getAsLong();
         boolean due = building && nowNanos - lastProgressNanos >= PROGRESS_INTERVAL_NANOS;
         if (due || !building) {

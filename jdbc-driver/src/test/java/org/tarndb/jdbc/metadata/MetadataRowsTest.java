@@ -35,7 +35,7 @@ class MetadataRowsTest {
         }
         run("CREATE INDEX by_note ON orders (note DESC)");
         run("CREATE UNIQUE INDEX unfinished ON orders (at) ONLINE NOWAIT WITH (max_rows_per_second = 1)");
-        run("ALTER INDEX unfinished PAUSE BUILD");
+        run("ALTER JOB unfinished PAUSE");
         run("CREATE SCHEMA audit");
         run("CREATE TABLE audit.log_1 (line VARCHAR)");
         run("CREATE TABLE logx1 (x BOOLEAN)");

@@ -39,8 +39,7 @@ statement
     | analyze
     | alterTable
     | createIndex
-    | alterIndexBuild
-    | alterIndexOptions
+    | alterJob
     | reindex
     | createSchema
     | createUser

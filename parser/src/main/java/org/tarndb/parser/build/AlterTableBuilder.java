@@ -28,6 +28,7 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
                 builders.names.qualified(context.qualifiedName()),
                 context.ifExists() != null,
                 context.alterTableAction().stream().map(this::visit).toList(),
+                builders.statements.online(context.onlineClause()),
                 source.position(context));
     }
 
@@ -44,7 +45,6 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
         return new AlterTableAction.AddConstraint(
                 builders.constraints.ofTable(context.tableConstraint()),
                 context.tableConstraint().VALID() != null,
-                builders.statements.online(context.onlineClause()),
                 source.position(context));
     }
 

@@ -12,8 +12,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
-import org.tarndb.parser.ast.statement.AlterIndexBuild;
-import org.tarndb.parser.ast.statement.AlterIndexOptions;
+import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.AlterPublication;
 import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.CheckTable;
@@ -50,7 +49,6 @@ import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.grammar.TarnParser;
-import org.tarndb.parser.grammar.TarnParser.AlterIndexBuildContext;
 import org.tarndb.parser.grammar.TarnParser.DropBehaviorContext;
 import org.tarndb.parser.grammar.TarnParser.IsolationLevelContext;
 import org.tarndb.parser.grammar.TarnParser.OnlineClauseContext;
@@ -125,15 +123,10 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     @Override
-    public Statement visitAlterIndexBuild(TarnParser.AlterIndexBuildContext context) {
-        return new AlterIndexBuild(
-                builders.names.qualified(context.qualifiedName()), action(context), source.position(context));
-    }
-
-    @Override
-    public Statement visitAlterIndexOptions(TarnParser.AlterIndexOptionsContext context) {
-        return new AlterIndexOptions(
+    public Statement visitAlterJob(TarnParser.AlterJobContext context) {
+        return new AlterJob(
                 builders.names.qualified(context.qualifiedName()),
+                AlterJob.Action.valueOf(context.action.getText().toUpperCase(Locale.ROOT)),
                 options(context.optionList()),
                 source.position(context));
     }
@@ -428,13 +421,6 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
                 ? builders.expressions.value(context.value())
                 : new DefaultValue(source.position(context.DEFAULT().getSymbol()));
         return new Option(builders.names.identifier(context.identifier()), value, source.position(context));
-    }
-
-    private static AlterIndexBuild.Action action(AlterIndexBuildContext context) {
-        if (context.PAUSE() != null) {
-            return AlterIndexBuild.Action.PAUSE;
-        }
-        return context.RESUME() != null ? AlterIndexBuild.Action.RESUME : AlterIndexBuild.Action.CANCEL;
     }
 
     @Nullable

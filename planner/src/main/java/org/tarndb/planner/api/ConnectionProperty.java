@@ -25,6 +25,14 @@ public enum ConnectionProperty {
     TEMPLATE("template", true, "", "Name of the in-memory database that a new in-memory database starts as a copy of"),
     LOG_MIN_DURATION_STATEMENT(
             "log_min_duration_statement", false, "-1", "Duration from which statements are logged, or -1 to log none"),
+    ONLINE_DDL(
+            "online_ddl",
+            false,
+            "off",
+            "Whether DDL reads tables in the background instead of blocking their writers",
+            "off",
+            "prefer",
+            "require"),
     ALLOWED_LOCATIONS(
             "allowed_locations",
             false,

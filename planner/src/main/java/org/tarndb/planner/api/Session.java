@@ -59,7 +59,7 @@ public interface Session extends AutoCloseable {
     /** Creates an empty buffer that lasts until it or the session is closed. */
     RowBuffer newBuffer(List<ResultColumn> columns);
     /** Sets the listener for online index builds that subsequent statements wait for. */
-    void setBuildListener(IndexBuildListener listener);
+    void setJobListener(JobListener listener);
 
     /** Sets the listener for warnings from subsequent statements. */
     void setWarningListener(Consumer<String> listener);

@@ -3,7 +3,7 @@ package org.tarndb.planner.session;
 import java.util.function.Consumer;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
-import org.tarndb.planner.api.IndexBuildProgress;
+import org.tarndb.planner.api.JobProgress;
 import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -51,14 +51,14 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
-    public BuildListener buildListener() {
+    public BuildListener jobListener() {
         return this::reportProgress;
     }
 
     private void reportProgress(JobStatus status) {
 
         JobStatus.Metrics metrics = status.metrics();
-        IndexBuildProgress report = new IndexBuildProgress(
+        JobProgress report = new JobProgress(
                 status.table().schema(),
                 status.table().name(),
                 status.indexName(),
@@ -70,13 +70,13 @@ final class CommandSession implements SessionControl {
                 status.waitReason() == null ? null : status.waitReason().name().replace('_', ' '),
                 status.blockers());
         try {
-            session.buildListener().onProgress(report);
+            session.jobListener().onProgress(report);
         } catch (RuntimeException e) {
             throw new TarnException(
                             ErrorCode.LISTENER_FAILED,
-                            "progress listener for index \"" + report.index() + "\" failed: " + e,
+                            "progress listener for job \"" + report.name() + "\" failed: " + e,
                             e)
-                    .withDetail("The build continues in the background.");
+                    .withDetail("The job continues in the background.");
         }
     }
 

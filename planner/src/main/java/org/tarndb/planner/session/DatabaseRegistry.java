@@ -45,7 +45,7 @@ public final class DatabaseRegistry implements SessionFactory {
         try {
             session.setIsolation(parsed.isolation());
             session.setReadOnly(parsed.readOnly());
-            session.settings().setDefault(SlowStatementLog.SETTING, parsed.slowStatementThreshold());
+            parsed.sessionDefaults().forEach(session.settings()::setDefault);
             String schema = parsed.schema();
             if (schema != null) {
                 session.setSchema(schema);
@@ -218,7 +218,7 @@ public final class DatabaseRegistry implements SessionFactory {
                     engine = new SqlEngine(opener.open(settings.address(), options), this::close);
                     warnings = new ArrayList<>(engine.database().recoveryWarnings());
                     if (server != null) {
-                        warnings.addAll(engine.listen(server, access, parsed.slowStatementThreshold()));
+                        warnings.addAll(engine.listen(server, access, parsed.sessionDefaults()));
                     }
                     openedWith = settings;
                     keepOpen = parsed.keepOpen()

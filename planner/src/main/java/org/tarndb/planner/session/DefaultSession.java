@@ -14,7 +14,7 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.FunctionInfo;
-import org.tarndb.planner.api.IndexBuildListener;
+import org.tarndb.planner.api.JobListener;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -63,7 +63,7 @@ public final class DefaultSession implements Session {
     /** The parent of every statement's cancellation. Canceled when the session ends. */
     private final Cancellation sessionCancellation = new Cancellation();
 
-    private IndexBuildListener buildListener = progress -> {};
+    private JobListener jobListener = progress -> {};
     private Consumer<String> warnings = message -> {};
     /** Whether the application, rather than a statement, made the session read-only. */
     private boolean readOnlyConnection;
@@ -168,8 +168,8 @@ public final class DefaultSession implements Session {
     }
 
     @Override
-    public void setBuildListener(IndexBuildListener listener) {
-        buildListener = listener;
+    public void setJobListener(JobListener listener) {
+        jobListener = listener;
     }
 
     @Override
@@ -191,8 +191,8 @@ public final class DefaultSession implements Session {
         warnings.accept(message);
     }
 
-    IndexBuildListener buildListener() {
-        return buildListener;
+    JobListener jobListener() {
+        return jobListener;
     }
 
     @Override

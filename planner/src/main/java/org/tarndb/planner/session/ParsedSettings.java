@@ -5,6 +5,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +30,7 @@ import org.tarndb.txn.cluster.ClusterOptions;
  *
  * @param directory the database directory, or null for an in-memory database
  * @param schema the initial schema, folded like an unquoted identifier, or null for the default
+ * @param sessionDefaults the initial values of settings, which the sessions of a server inherit
  */
 record ParsedSettings(
         @Nullable Path directory,
@@ -39,7 +41,7 @@ record ParsedSettings(
         boolean readOnly,
         boolean keepOpen,
         boolean create,
-        String slowStatementThreshold,
+        Map<String, String> sessionDefaults,
         ExternalAccess access) {
 
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|min)");
@@ -66,14 +68,19 @@ record ParsedSettings(
                 settings.isInMemory() ? null : parseDirectory(settings.address()),
                 options,
                 parseCluster(settings),
-                parseIsolation(settings, ConnectionProperty.ISOLATION),
+                IsolationLevel.valueOf(
+                        parseChoice(settings, ConnectionProperty.ISOLATION).toUpperCase(Locale.ROOT)),
                 settings.isSet(ConnectionProperty.SCHEMA)
                         ? settings.value(ConnectionProperty.SCHEMA).toLowerCase(Locale.ROOT)
                         : null,
                 parseBoolean(settings, ConnectionProperty.READ_ONLY),
                 parseBoolean(settings, ConnectionProperty.KEEP_OPEN),
                 parseBoolean(settings, ConnectionProperty.CREATE),
-                parseThreshold(settings, ConnectionProperty.LOG_MIN_DURATION_STATEMENT),
+                Map.of(
+                        SlowStatementLog.SETTING,
+                        parseThreshold(settings, ConnectionProperty.LOG_MIN_DURATION_STATEMENT),
+                        ConnectionProperty.ONLINE_DDL.key(),
+                        parseChoice(settings, ConnectionProperty.ONLINE_DDL)),
                 ExternalAccess.allowing(settings.value(ConnectionProperty.ALLOWED_LOCATIONS))
                         .withStores(settings.storeProperties()));
     }
@@ -159,14 +166,12 @@ record ParsedSettings(
         };
     }
 
-    private static IsolationLevel parseIsolation(ConnectionSettings settings, ConnectionProperty property) {
+    private static String parseChoice(ConnectionSettings settings, ConnectionProperty property) {
         String value = settings.value(property);
-        return switch (normalize(value)) {
-            case "read_committed" -> IsolationLevel.READ_COMMITTED;
-            case "repeatable_read" -> IsolationLevel.REPEATABLE_READ;
-            case "serializable" -> IsolationLevel.SERIALIZABLE;
-            default -> throw invalidValue(property, value, String.join(", ", property.choices()));
-        };
+        if (!property.choices().contains(normalize(value))) {
+            throw invalidValue(property, value, String.join(", ", property.choices()));
+        }
+        return normalize(value);
     }
 
     private static boolean parseBoolean(ConnectionSettings settings, ConnectionProperty property) {

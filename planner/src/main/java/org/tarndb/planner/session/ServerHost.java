@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
@@ -14,7 +15,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.access.ExternalAccess;
 
 /** The link between a database and the server extension. */
-record ServerHost(SqlEngine engine, ExternalAccess access, String slowStatementThreshold) implements Server.Host {
+record ServerHost(SqlEngine engine, ExternalAccess access, Map<String, String> sessionDefaults) implements Server.Host {
 
     Server start(ServerSettings settings) {
         return ServiceLoader.load(Server.Provider.class, Server.class.getClassLoader())
@@ -35,7 +36,7 @@ record ServerHost(SqlEngine engine, ExternalAccess access, String slowStatementT
     public RemoteSession openRemoteSession(String user, InetSocketAddress client, Consumer<TarnException> onTerminate) {
         DefaultSession session = openSession();
         try {
-            session.settings().setDefault(SlowStatementLog.SETTING, slowStatementThreshold);
+            sessionDefaults.forEach(session.settings()::setDefault);
             session.logIn(user);
             Cancellation end = session.newCancellation();
             end.onCancel(() -> onTerminate.accept(Objects.requireNonNull(end.reason())));

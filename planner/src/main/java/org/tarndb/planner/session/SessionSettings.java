@@ -33,6 +33,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.type.TimeZones;
+import org.tarndb.txn.schema.OnlineDdl;
 
 /** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
 final class SessionSettings {
@@ -88,6 +89,7 @@ final class SessionSettings {
     private SessionInfo info;
     private long timeoutNanos;
     private long slowStatementNanos = -1;
+    private OnlineDdl onlineDdl = OnlineDdl.OFF;
 
     SessionSettings(DefaultSession session, RetainedMemory.Account retained, SessionInfo info) {
         this.retained = retained;
@@ -111,6 +113,11 @@ final class SessionSettings {
                 "0",
                 () -> printSize(session.memory().operatorLimitBytes()),
                 text -> session.memory().setOperatorLimitBytes(parseSize("work_mem", text)));
+        define(
+                "online_ddl",
+                "off",
+                () -> print(onlineDdl),
+                text -> onlineDdl = parse("online_ddl", text, OnlineDdl.values()));
         defineTransactionParameters(session.transaction());
         defineIdentityParameters(session.identity());
         defineCompatibilityParameters();
@@ -304,6 +311,10 @@ final class SessionSettings {
     /** Returns the duration from which statements are logged, or -1 if none are. */
     long slowStatementNanos() {
         return slowStatementNanos;
+    }
+
+    OnlineDdl onlineDdl() {
+        return onlineDdl;
     }
 
     List<String> names() {

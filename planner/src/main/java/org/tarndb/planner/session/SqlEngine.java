@@ -113,8 +113,8 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /** Starts a server that runs until the engine closes, and returns its startup warnings. */
-    List<String> listen(ServerSettings settings, ExternalAccess access, String slowStatementThreshold) {
-        Server started = new ServerHost(this, access, slowStatementThreshold).start(settings);
+    List<String> listen(ServerSettings settings, ExternalAccess access, Map<String, String> sessionDefaults) {
+        Server started = new ServerHost(this, access, sessionDefaults).start(settings);
         server = started;
         serverParameters = Map.of(
                 "listen_addresses",

@@ -9,8 +9,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.AlterDomain;
-import org.tarndb.parser.ast.statement.AlterIndexBuild;
-import org.tarndb.parser.ast.statement.AlterIndexOptions;
+import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.AlterPublication;
 import org.tarndb.parser.ast.statement.AlterSequence;
@@ -260,16 +259,7 @@ final class StatementTable {
 
     private static void indexes() {
         define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::of));
-        define(
-                AlterIndexBuild.class,
-                "ALTER INDEX",
-                owner(ObjectType.INDEX, AlterIndexBuild::name),
-                plan(DdlPlanner::alterIndexBuild));
-        define(
-                AlterIndexOptions.class,
-                "ALTER INDEX",
-                owner(ObjectType.INDEX, AlterIndexOptions::name),
-                plan(DdlPlanner::alterIndexOptions));
+        define(AlterJob.class, "ALTER JOB", owner(ObjectType.INDEX, AlterJob::name), plan(DdlPlanner::alterJob));
         define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::of));
     }
 

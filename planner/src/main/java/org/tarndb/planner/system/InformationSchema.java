@@ -86,7 +86,7 @@ public final class InformationSchema {
         addDatabaseView(database);
         tables.put("pg_stat_activity", ActivityView.create(database));
         tables.replaceAll((name, view) ->
-                name.startsWith("tarn_") && !name.startsWith("tarn_index_build") ? view.forAdministrators() : view);
+                name.startsWith("tarn_") && !name.startsWith("tarn_job") ? view.forAdministrators() : view);
     }
 
     /** Looks up a view of either system schema. The views of {@code pg_catalog} are created on first use. */

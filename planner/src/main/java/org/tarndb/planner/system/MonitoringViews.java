@@ -43,7 +43,7 @@ import org.tarndb.txn.snapshot.RunStatus;
 import org.tarndb.txn.status.TransactionId;
 
 /**
- * The system views that show current activity: transactions, locks, unconfirmed commits, index builds and publications.
+ * The system views that show current activity: transactions, locks, unconfirmed commits, jobs and publications.
  *
  * <p>These views are not versioned. Each scan samples the live state once, so two views may be inconsistent with each
  * other.
@@ -65,7 +65,7 @@ final class MonitoringViews {
     List<VirtualTable> all() {
         return List.of(
                 jobs(),
-                indexBuildNodes(),
+                jobNodes(),
                 publications(),
                 publicationRuns(),
                 transactions(),
@@ -297,13 +297,13 @@ final class MonitoringViews {
         return value.name().replace('_', ' ');
     }
 
-    /** Creates the view of running and recently finished online builds. */
+    /** Creates the view of running and recently finished jobs. */
     private VirtualTable jobs() {
         List<Column> columns = List.of(
                 bigint("id"),
                 text("table_schema"),
                 text("table_name"),
-                text("index_name"),
+                text("name"),
                 text("kind"),
                 text("is_unique"),
                 text("phase"),
@@ -327,29 +327,29 @@ final class MonitoringViews {
                 bigint("error_code"),
                 text("sql_state"),
                 text("error"));
-        return new VirtualTable("tarn_index_builds", columns, context -> {
+        return new VirtualTable("tarn_jobs", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
                 database.jobs().statuses().stream()
                         .filter(status ->
                                 InformationSchema.authorizer(context).owns(ObjectAddress.table(status.tableId())))
-                        .forEach(status -> rows.add(indexBuildRow(status)));
+                        .forEach(status -> rows.add(jobRow(status)));
             }
             return rows;
         });
     }
 
-    /** Creates the view of each node's progress with the builds that this node knows. */
-    private VirtualTable indexBuildNodes() {
+    /** Creates the view of each node's progress with the jobs that this node knows. */
+    private VirtualTable jobNodes() {
         List<Column> columns = List.of(
                 bigint("id"),
-                text("index_name"),
+                text("name"),
                 text("node"),
                 text("phase"),
                 bigint("rows_done"),
                 bigint("rows_total"),
                 text("is_built"));
-        return new VirtualTable("tarn_index_build_nodes", columns, context -> {
+        return new VirtualTable("tarn_job_nodes", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
                 List<NodeProgress> nodes = database.jobs().nodeProgress();
@@ -376,7 +376,7 @@ final class MonitoringViews {
                 yesNo(node.built()));
     }
 
-    private static @Nullable Object[] indexBuildRow(JobStatus status) {
+    private static @Nullable Object[] jobRow(JobStatus status) {
         JobStatus.Metrics progress = status.metrics();
         JobSettings settings = status.settings();
         TarnException failure = status.failure();

@@ -23,7 +23,7 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 /** Tests the statements that control an online build and the view that monitors it. */
 class BuildControlTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
-    private static final String VIEW = " FROM information_schema.tarn_index_builds";
+    private static final String VIEW = " FROM information_schema.tarn_jobs";
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(11);
     private final InMemoryDatabase db = new InMemoryDatabase(scheduler);
@@ -60,12 +60,12 @@ class BuildControlTest {
         start(" WITH (max_rows_per_second = 1, memory = '2MB')");
         assertEquals(
                 "[[public, t, i, INDEX, NO, SCANNING, 1, 4, 1, 2097152, RATE LIMIT, null]]",
-                view("table_schema, table_name, index_name, kind, is_unique, phase, rows_done, rows_total,"
+                view("table_schema, table_name, name, kind, is_unique, phase, rows_done, rows_total,"
                         + " max_rows_per_second, memory_bytes, wait_reason, waits_for"));
-        client.run("ALTER INDEX i SET (MAX_ROWS_PER_SECOND = 2)");
+        client.run("ALTER JOB i SET (MAX_ROWS_PER_SECOND = 2)");
         advance(SECOND / 2);
         assertEquals("[[2, 2]]", view("rows_done, max_rows_per_second"));
-        client.run("ALTER INDEX public.\"i\" SET (max_rows_per_second = DEFAULT)");
+        client.run("ALTER JOB public.\"i\" SET (max_rows_per_second = DEFAULT)");
         advance(SECOND);
         assertEquals("[[DONE, 4, null, null]]", view("phase, rows_done, wait_reason, estimated_end"));
         assertEquals(
@@ -76,19 +76,19 @@ class BuildControlTest {
     @Test
     void pausesAndResumesDuringScan() {
         start(" WITH (max_rows_per_second = 1)");
-        client.run("ALTER INDEX i PAUSE BUILD");
-        client.run("ALTER INDEX i PAUSE BUILD");
+        client.run("ALTER JOB i PAUSE");
+        client.run("ALTER JOB i PAUSE");
         advance(100 * SECOND);
         assertEquals("[[PAUSED, 1, RESUME]]", view("phase, rows_done, wait_reason"));
-        client.run("ALTER INDEX i SET (max_rows_per_second = 1000000)");
+        client.run("ALTER JOB i SET (max_rows_per_second = 1000000)");
         advance(SECOND);
         assertEquals("[[PAUSED, 1, RESUME]]", view("phase, rows_done, wait_reason"));
-        client.run("ALTER INDEX public.i RESUME BUILD");
+        client.run("ALTER JOB public.i RESUME");
         advance(SECOND);
         assertEquals("[[DONE]]", view("phase"));
-        client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX i RESUME BUILD");
-        client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX i SET (memory = '1MB')");
-        client.fails(ErrorCode.UNDEFINED_OBJECT, "ALTER INDEX nowhere SET (memory = '1MB')");
+        client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER JOB i RESUME");
+        client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER JOB i SET (memory = '1MB')");
+        client.fails(ErrorCode.UNDEFINED_OBJECT, "ALTER JOB nowhere SET (memory = '1MB')");
     }
 
     @ParameterizedTest
@@ -96,10 +96,10 @@ class BuildControlTest {
     void cancelsDuringScan(boolean paused) {
         start(" WITH (max_rows_per_second = 1)");
         if (paused) {
-            client.run("ALTER INDEX i PAUSE BUILD");
+            client.run("ALTER JOB i PAUSE");
             scheduler.runUntilIdle();
         }
-        client.run("ALTER INDEX i CANCEL BUILD");
+        client.run("ALTER JOB i CANCEL");
         scheduler.runUntilIdle();
         assertEquals("[[CANCELED, 1315, 57014]]", view("phase, error_code, sql_state"));
         assertNull(db.database().confirmed().catalog().index(new ObjectName("public", "i")));
@@ -118,7 +118,7 @@ class BuildControlTest {
     @Test
     void finishedBuildsKeepTheirRowCounts() {
         start(" WITH (max_rows_per_second = 1)");
-        client.run("ALTER INDEX i CANCEL BUILD");
+        client.run("ALTER JOB i CANCEL");
         scheduler.runUntilIdle();
         start("");
         client.run("CREATE UNIQUE INDEX u ON t (v - v) ONLINE NOWAIT");
@@ -162,7 +162,7 @@ class BuildControlTest {
     void acceptsMemoryOptionForOfflineAndOnlineBuilds() {
         client.run("CREATE INDEX i ON t (v) WITH (memory = '64 MB')");
         client.run("CREATE INDEX j ON t (v) WITH (memory = DEFAULT) ONLINE");
-        assertEquals("[[j, null]]", view("index_name, memory_bytes"));
+        assertEquals("[[j, null]]", view("name, memory_bytes"));
     }
 
     @Test

@@ -107,7 +107,7 @@ class BuildStatementEventsTest {
             creator.run("SET statement_timeout = 10000");
         }
         Call<?> create = advanceTo(stage);
-        assertTrue(create.isBlocked(), () -> client.text("SELECT phase FROM information_schema.tarn_index_builds"));
+        assertTrue(create.isBlocked(), () -> client.text("SELECT phase FROM information_schema.tarn_jobs"));
         Call<?> other = trigger(event);
         scheduler.runUntilIdle();
         boolean endsStatement = other == null;
@@ -130,10 +130,10 @@ class BuildStatementEventsTest {
         }
 
         if (buildContinues && stage == Stage.PAUSED) {
-            client.run("ALTER INDEX i RESUME BUILD");
+            client.run("ALTER JOB i RESUME");
         }
         if (buildContinues && !stage.hasUndecided()) {
-            client.run("ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
+            client.run("ALTER JOB i SET (max_rows_per_second = DEFAULT)");
         }
         scheduler.runUntilIdle();
         Call<?> altered = removeRateLimit;
@@ -151,7 +151,7 @@ class BuildStatementEventsTest {
         assertEquals(buildContinues && !fails, index != null, "no incomplete index may remain");
         assertEquals(
                 buildContinues ? (fails ? "[[FAILED]]" : "[[DONE]]") : "[[CANCELED]]",
-                client.text("SELECT phase FROM information_schema.tarn_index_builds"));
+                client.text("SELECT phase FROM information_schema.tarn_jobs"));
         client.run("INSERT INTO t VALUES (2001, 2)");
         assertEquals("[]", client.text("SELECT * FROM information_schema.tarn_transactions WHERE state = 'PREPARED'"));
     }
@@ -166,7 +166,7 @@ class BuildStatementEventsTest {
         }
         Call<?> create = create(options);
         if (stage == Stage.PAUSED) {
-            client.run("ALTER INDEX i PAUSE BUILD");
+            client.run("ALTER JOB i PAUSE");
             scheduler.runUntilIdle();
         }
         return create;
@@ -178,11 +178,11 @@ class BuildStatementEventsTest {
         prepare(stage == Stage.ACTIVATING ? "INSERT INTO t VALUES (2000, 1)" : "INSERT INTO t VALUES (2000, 10)");
         removeRateLimit = scheduler
                 .actor("alter")
-                .submit(() -> db.connect().run("ALTER INDEX i SET (max_rows_per_second = DEFAULT)"));
+                .submit(() -> db.connect().run("ALTER JOB i SET (max_rows_per_second = DEFAULT)"));
         scheduler.runUntilIdle();
         assertEquals(
                 "[[" + stage.name().replace('_', ' ') + "]]",
-                client.text("SELECT phase FROM information_schema.tarn_index_builds"));
+                client.text("SELECT phase FROM information_schema.tarn_jobs"));
         return create;
     }
 
@@ -234,7 +234,7 @@ class BuildStatementEventsTest {
             case TIMEOUT -> scheduler.advance(10 * SECOND);
             case INTERRUPT -> session.interrupt();
             case CANCEL_BUILD -> {
-                return scheduler.actor("other").submit(() -> client.run("ALTER INDEX i CANCEL BUILD"));
+                return scheduler.actor("other").submit(() -> client.run("ALTER JOB i CANCEL"));
             }
             case DROP_INDEX -> {
                 return scheduler.actor("other").submit(() -> client.run("DROP INDEX i"));

@@ -16,9 +16,9 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 
-/** Tests that ALTER INDEX ... CANCEL BUILD is durable on return, so that the build never resumes after a restart. */
+/** Tests that ALTER JOB ... CANCEL is durable on return, so that the build never resumes after a restart. */
 class CanceledBuildTest {
-    private static final String BUILDS = "SELECT index_name, phase FROM information_schema.tarn_index_builds";
+    private static final String BUILDS = "SELECT name, phase FROM information_schema.tarn_jobs";
     private static final String INDEXES = "SELECT index_name FROM information_schema.indexes WHERE index_name = 'i'";
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
@@ -52,7 +52,7 @@ class CanceledBuildTest {
         SimulatedFileSystem[] crashed = new SimulatedFileSystem[4];
         withDatabase(client -> {
             startSlowBuild(client, build);
-            client.run("ALTER INDEX i CANCEL BUILD");
+            client.run("ALTER JOB i CANCEL");
             assertEquals("[[i, CANCELED]]", client.text(BUILDS));
             for (int seed = 0; seed < crashed.length; seed++) {
                 crashed[seed] = files.crash(seed);
@@ -69,7 +69,7 @@ class CanceledBuildTest {
     void staysCanceledAfterClose(String build) {
         withDatabase(client -> {
             startSlowBuild(client, build);
-            client.run("ALTER INDEX i CANCEL BUILD");
+            client.run("ALTER JOB i CANCEL");
         });
         assertGone(build);
     }
@@ -89,7 +89,7 @@ class CanceledBuildTest {
         withDatabase(client -> {
             startSlowBuild(client, "CREATE INDEX i ON t (v)");
             files.fail(Operation.FORCE, "**", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
-            TarnException e = client.fails(ErrorCode.DATABASE_READ_ONLY, "ALTER INDEX i CANCEL BUILD");
+            TarnException e = client.fails(ErrorCode.DATABASE_READ_ONLY, "ALTER JOB i CANCEL");
             assertTrue(e.getMessage().contains("may resume"), e::getMessage);
             files.clearFaults();
         });

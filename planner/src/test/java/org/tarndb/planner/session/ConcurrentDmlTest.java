@@ -160,7 +160,7 @@ class ConcurrentDmlTest {
             a.run("INSERT INTO t VALUES (1, 1, 0) ON CONFLICT DO NOTHING");
             db.advanceSeconds(1);
         }
-        assertEquals("[[DONE]]", c.run("SELECT phase FROM information_schema.tarn_index_builds"));
+        assertEquals("[[DONE]]", c.run("SELECT phase FROM information_schema.tarn_jobs"));
         c.client.rows("CHECK TABLE t").forEach(row -> assertEquals(CheckResult.OK, row.get(0)));
     }
 

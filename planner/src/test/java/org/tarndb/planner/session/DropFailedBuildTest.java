@@ -86,7 +86,7 @@ class DropFailedBuildTest {
             scheduler.holdFutureActors(name -> name.contains("build"));
             client.run("CREATE TABLE t (id INT PRIMARY KEY, v INT)");
             client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
-            client.run("ALTER INDEX i PAUSE BUILD");
+            client.run("ALTER JOB i PAUSE");
             Actor builder = scheduler.background("build");
             builder.release();
             scheduler.runUntilIdle();

@@ -257,8 +257,8 @@ class OnlineConstraintsTest {
         client.fails(ErrorCode.DUPLICATE_TABLE, "ALTER INDEX j RENAME TO d");
         client.fails(ErrorCode.DUPLICATE_TABLE, "ALTER TABLE t RENAME CONSTRAINT d TO pk");
         client.fails(ErrorCode.UNDEFINED_OBJECT, "ALTER TABLE t RENAME CONSTRAINT nothing TO e");
-        client.run("ALTER INDEX d PAUSE BUILD");
-        client.run("ALTER INDEX d RESUME BUILD");
+        client.run("ALTER JOB d PAUSE");
+        client.run("ALTER JOB d RESUME");
         client.run("BEGIN");
         client.run("ALTER INDEX d RENAME TO e");
         client.run("ROLLBACK");
@@ -268,7 +268,7 @@ class OnlineConstraintsTest {
         client.run("ALTER INDEX d RENAME TO e");
         assertEquals("[[e, UNIQUE], [pk, PRIMARY KEY]]", constraints());
         client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (w) REFERENCES p NOT DEFERRABLE ONLINE NOWAIT");
-        Call<Long> cancel = startBlocked("ALTER INDEX f CANCEL BUILD");
+        Call<Long> cancel = startBlocked("ALTER JOB f CANCEL");
         runBuild();
         cancel.result();
         client.run("UPDATE t SET w = NULL");
@@ -284,19 +284,19 @@ class OnlineConstraintsTest {
     void alterIndexPrefersIndexOverForeignKey() {
         scheduler.holdFutureActors(name -> false);
         String throttled = " ONLINE NOWAIT WITH (max_rows_per_second = 1)";
-        String builds = "SELECT kind, phase FROM information_schema.tarn_index_builds ORDER BY kind";
+        String builds = "SELECT kind, phase FROM information_schema.tarn_jobs ORDER BY kind";
         client.run("CREATE INDEX i ON t (v)");
         client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (v) REFERENCES p NOT DEFERRABLE" + throttled);
         client.run("CREATE INDEX f ON t (w)" + throttled);
         scheduler.runUntilIdle();
-        client.run("ALTER INDEX f PAUSE BUILD");
+        client.run("ALTER JOB f PAUSE");
         assertEquals("[[FOREIGN KEY, VALIDATING], [INDEX, PAUSED]]", client.text(builds));
-        client.run("ALTER INDEX f CANCEL BUILD");
+        client.run("ALTER JOB f CANCEL");
         assertEquals("[[FOREIGN KEY, VALIDATING], [INDEX, CANCELED]]", client.text(builds));
-        client.run("ALTER INDEX f PAUSE BUILD");
+        client.run("ALTER JOB f PAUSE");
         assertEquals("[[FOREIGN KEY, PAUSED], [INDEX, CANCELED]]", client.text(builds));
         client.run("REINDEX INDEX i" + throttled);
-        client.run("ALTER INDEX f CANCEL BUILD");
+        client.run("ALTER JOB f CANCEL");
         scheduler.runUntilIdle();
         assertEquals("[[FOREIGN KEY, CANCELED], [INDEX, CANCELED], [REINDEX, SCANNING]]", client.text(builds));
     }
@@ -330,11 +330,10 @@ class OnlineConstraintsTest {
         client.run("ALTER TABLE t ADD CONSTRAINT c UNIQUE (w)");
         client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (v) REFERENCES p");
         for (String[] nameAndKind : new String[][] {{"i", "index"}, {"c", "constraint"}, {"f", "foreign key"}}) {
-            TarnException e =
-                    client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX " + nameAndKind[0] + " CANCEL BUILD");
+            TarnException e = client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER JOB " + nameAndKind[0] + " CANCEL");
             assertTrue(String.valueOf(e.getMessage()).startsWith(nameAndKind[1] + " "), e.getMessage());
         }
-        TarnException e = client.fails(ErrorCode.WRONG_OBJECT_TYPE, "ALTER INDEX t_pkey PAUSE BUILD");
+        TarnException e = client.fails(ErrorCode.WRONG_OBJECT_TYPE, "ALTER JOB t_pkey PAUSE");
         assertTrue(String.valueOf(e.getMessage()).contains("is the primary key of table"), e.getMessage());
     }
 

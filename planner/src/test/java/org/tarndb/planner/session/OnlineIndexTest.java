@@ -222,15 +222,15 @@ class OnlineIndexTest {
     @Test
     void pausesResumesAndCancelsBuild() {
         client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
-        client.run("ALTER INDEX i PAUSE BUILD");
+        client.run("ALTER JOB i PAUSE");
         runBuild();
         assertFalse(requireIndex().isActive());
-        client.run("ALTER INDEX i RESUME BUILD");
+        client.run("ALTER JOB i RESUME");
         scheduler.runUntilIdle();
         assertTrue(requireIndex().isActive());
-        client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX i PAUSE BUILD");
+        client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER JOB i PAUSE");
         client.run("CREATE INDEX j ON t (v) ONLINE NOWAIT");
-        Call<Long> cancel = other.call(() -> otherClient.run("ALTER INDEX j CANCEL BUILD"));
+        Call<Long> cancel = other.call(() -> otherClient.run("ALTER JOB j CANCEL"));
         assertTrue(cancel.isBlocked(), "should wait for the build to clean up");
         runBuild();
         cancel.result();
@@ -242,7 +242,7 @@ class OnlineIndexTest {
     @ValueSource(strings = {"DROP TABLE t", "ALTER TABLE t DROP COLUMN v CASCADE"})
     void dropEndsStatementWaitingForPausedBuild(String drop) {
         Call<Long> create = other.call(() -> otherClient.run("CREATE INDEX i ON t (v) ONLINE"));
-        client.run("ALTER INDEX i PAUSE BUILD");
+        client.run("ALTER JOB i PAUSE");
         runBuild();
         client.run(drop);
         scheduler.runUntilIdle();

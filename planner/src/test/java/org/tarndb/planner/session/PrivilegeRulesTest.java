@@ -113,8 +113,8 @@ class PrivilegeRulesTest {
             ALTER DOMAIN d SET NOT NULL
             ALTER TYPE e ADD VALUE 'b'
             ALTER TYPE e RENAME VALUE 'a' TO 'b'
-            ALTER INDEX i CANCEL BUILD
-            ALTER INDEX i SET (max_rows_per_second = 1)
+            ALTER JOB i CANCEL
+            ALTER JOB i SET (max_rows_per_second = 1)
             REINDEX INDEX i
             COMMENT ON COLUMN t.id IS 'x'
             DROP TABLE t CASCADE
@@ -389,7 +389,7 @@ class PrivilegeRulesTest {
 
     @Test
     void onlyOwnerSeesIndexBuilds() {
-        String builds = "SELECT index_name FROM information_schema.tarn_index_builds";
+        String builds = "SELECT name FROM information_schema.tarn_jobs";
         run(admin, "CREATE INDEX j ON t (id) ONLINE");
         assertEquals(List.of(), run(eve, builds));
         run(admin, "ALTER TABLE t OWNER TO eve");

@@ -315,7 +315,7 @@ public final class Job {
             return cause;
         }
         return cause.asUnknownOutcome("outcome of the build of " + describe() + " is unknown")
-                .withHint("Check information_schema.tarn_index_builds.");
+                .withHint("Check information_schema.tarn_jobs.");
     }
 
     /** The parts of the status whose changes are reported to listeners. */

@@ -10,7 +10,7 @@ import org.tarndb.storage.catalog.IndexOption;
  *
  * @param maxRowsPerSecond the maximum number of rows scanned in any one-second window, or 0 for no limit
  * @param memoryBytes the sort memory, or 0 for the database default
- * @param paused whether the build was paused with {@code ALTER INDEX ... PAUSE BUILD}
+ * @param paused whether the build was paused with {@code ALTER JOB ... PAUSE}
  */
 public record JobSettings(long maxRowsPerSecond, long memoryBytes, boolean paused) {
     public static final JobSettings DEFAULT = new JobSettings(0, 0, false);

@@ -7,7 +7,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The status of a build at one point in time: a row of {@code information_schema.tarn_index_builds}.
+ * The status of a build at one point in time: a row of {@code information_schema.tarn_jobs}.
  *
  * @param indexId the ID of the index, which also identifies the build
  * @param phase the current phase; {@code PAUSED} as soon as a pause is requested

@@ -7,7 +7,7 @@ import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.txn.cluster.Peers;
 
 /**
- * The progress of one node's copy of an index: a row of {@code information_schema.tarn_index_build_nodes}.
+ * The progress of one node's copy of an index: a row of {@code information_schema.tarn_job_nodes}.
  *
  * @param node the node's name, which is empty if the database is not replicated
  * @param built whether the copy is complete, so that the node counts toward the quorum for activation

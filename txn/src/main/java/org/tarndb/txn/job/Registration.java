@@ -312,8 +312,7 @@ abstract class Registration {
             if (table.replacementOf(replacedId) != null) {
                 throw new TarnException(
                                 ErrorCode.OBJECT_IN_USE, "index \"" + replaced.name() + "\" is already being rebuilt")
-                        .withHint("Wait for the rebuild, or cancel it with ALTER INDEX " + replaced.name()
-                                + " CANCEL BUILD.");
+                        .withHint("Wait for the rebuild, or cancel it with ALTER JOB " + replaced.name() + " CANCEL.");
             }
             index = copyOf(replaced);
             return List.of(new CatalogChange.CreateIndex(index));

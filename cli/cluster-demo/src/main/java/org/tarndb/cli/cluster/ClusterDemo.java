@@ -113,13 +113,13 @@ public final class ClusterDemo extends BaseCommand {
     }
 
     private static boolean hasBuild(LocalNode node, String condition) throws SQLException {
-        return !node.run("SELECT 1 FROM information_schema.tarn_index_builds WHERE " + condition)
+        return !node.run("SELECT 1 FROM information_schema.tarn_jobs WHERE " + condition)
                 .isEmpty();
     }
 
     private void printProgress(LocalNode observer) throws SQLException {
         for (String row : observer.run(
-                "SELECT node, least(100, 100 * rows_done / greatest(rows_total, 1)), phase FROM information_schema.tarn_index_build_nodes ORDER BY node")) {
+                "SELECT node, least(100, 100 * rows_done / greatest(rows_total, 1)), phase FROM information_schema.tarn_job_nodes ORDER BY node")) {
             String[] fields = row.split(" ", 3);
             console().println("  node %s  %s  %s", fields[0], Console.bar(Integer.parseInt(fields[1])), fields[2]);
         }

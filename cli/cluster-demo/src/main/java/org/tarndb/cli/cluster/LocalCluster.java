@@ -178,7 +178,7 @@ public final class LocalCluster implements Endpoint, AutoCloseable {
                                             index)
                                     .isEmpty()
                             && node.run(
-                                            "SELECT 1 FROM information_schema.tarn_index_builds WHERE table_name = ? AND ended IS NULL",
+                                            "SELECT 1 FROM information_schema.tarn_jobs WHERE table_name = ? AND ended IS NULL",
                                             table)
                                     .isEmpty());
         }

@@ -182,7 +182,7 @@ public final class RemoteDriver implements ShellDriver {
     }
 
     @Override
-    public Progress.Source watchBuild(Statement statement) {
+    public Progress.Source watchJob(Statement statement) {
         return () -> {
             Progress.Status latest = null;
             for (SQLWarning notice = statement.getWarnings(); notice != null; notice = notice.getNextWarning()) {

@@ -102,7 +102,7 @@ class RemoteShellTest {
             shell.expect("\\[#*\\.+] +\\d+% +[\\d,]+ rows/s +ETA \\d+:\\d\\d +scanning slow");
             shell.type("\003");
             assertTrue(shell.awaitPrompt().contains("57014"));
-            assertTrue(shell.run("\\builds").contains("slow"));
+            assertTrue(shell.run("\\jobs").contains("slow"));
             assertTrue(shell.run("\\connections").contains("tarn shell"));
         }
     }

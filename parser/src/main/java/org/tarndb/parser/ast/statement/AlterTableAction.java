@@ -68,12 +68,8 @@ public sealed interface AlterTableAction extends Node {
     /** {@code RENAME [COLUMN] column TO newName}. */
     record RenameColumn(Identifier column, Identifier newName, Position position) implements AlterTableAction {}
 
-    /** {@code ADD [CONSTRAINT name] ... [ONLINE ...]}. */
-    record AddConstraint(
-            TableConstraint constraint,
-            boolean notValid,
-            @Nullable OnlineClause online,
-            Position position) implements AlterTableAction {}
+    /** {@code ADD [CONSTRAINT name] ...}. */
+    record AddConstraint(TableConstraint constraint, boolean notValid, Position position) implements AlterTableAction {}
 
     /** {@code RENAME CONSTRAINT constraint TO newName}. */
     record RenameConstraint(Identifier constraint, Identifier newName, Position position) implements AlterTableAction {}

@@ -23,8 +23,8 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
 
 /**
  * The plan for CREATE INDEX.
@@ -98,7 +98,7 @@ public final class CreateIndexPlan implements CommandPlan {
                 : session.database().jobs().find(name);
         if (build != null && !node.nowait()) {
             OnlineBuilds.requireNoTransaction(session, "CREATE INDEX IF NOT EXISTS on an index that is being built");
-            build.await(session.cancellation(), session.buildListener()::onProgress);
+            build.await(session.cancellation(), session.jobListener()::onProgress);
         }
         return true;
     }

@@ -5,8 +5,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.statement.AlterIndexBuild;
-import org.tarndb.parser.ast.statement.AlterIndexOptions;
+import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.Analyze;
@@ -26,9 +25,9 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobKind;
 import org.tarndb.txn.job.JobSettings;
-import org.tarndb.txn.job.Job;
 
 /** Planner for DDL statements. The plans resolve names when they run. Stateless and thread-safe. */
 public final class DdlPlanner {
@@ -114,35 +113,28 @@ public final class DdlPlanner {
         return session.autoCommits() && OnlineBuilds.cancel(build, statement, session);
     }
 
-    /** Pauses, resumes or cancels a running build. */
-    public static CommandPlan alterIndexBuild(AlterIndexBuild node) {
+    /** Pauses, resumes, cancels or reconfigures a running job. */
+    public static CommandPlan alterJob(AlterJob node) {
+        UnaryOperator<JobSettings> change = IndexOptions.parseChanges(node.options());
         return Command.of(session -> {
-            session.requireWritable("ALTER INDEX ... BUILD");
+            session.requireWritable("ALTER JOB");
             Job build = OnlineBuilds.require(session, node.name());
             switch (node.action()) {
                 case PAUSE -> build.alter(settings -> settings.withPaused(true), session.cancellation());
                 case RESUME -> build.alter(settings -> settings.withPaused(false), session.cancellation());
-                case CANCEL -> OnlineBuilds.cancelOrThrow(build, "ALTER INDEX ... CANCEL BUILD", session);
+                case CANCEL -> OnlineBuilds.cancelOrThrow(build, "ALTER JOB ... CANCEL", session);
+                case SET -> build.alter(change, session.cancellation());
             }
-        });
-    }
-
-    /** Changes the settings of a running build. */
-    public static CommandPlan alterIndexOptions(AlterIndexOptions node) {
-        return Command.of(session -> {
-            session.requireWritable("ALTER INDEX");
-            UnaryOperator<JobSettings> change = IndexOptions.parseChanges(node.options());
-            OnlineBuilds.require(session, node.name()).alter(change, session.cancellation());
         });
     }
 
     public static CommandPlan alterTable(AlterTable node) {
         for (AlterTableAction action : node.actions()) {
-            if (action instanceof AlterTableAction.AddConstraint add && add.online() != null) {
+            if (action instanceof AlterTableAction.AddConstraint add && node.online() != null) {
                 if (node.actions().size() > 1) {
-                    throw StatementErrors.unsupported("combining ONLINE with other actions", add.online());
+                    throw StatementErrors.unsupported("combining ONLINE with other actions", node.online());
                 }
-                return AddConstraintOnlinePlan.of(node, add, add.online());
+                return AddConstraintOnlinePlan.of(node, add, node.online());
             }
         }
         return Command.of(session -> {

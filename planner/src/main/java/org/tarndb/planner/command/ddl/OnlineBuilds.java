@@ -12,8 +12,8 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobPhase;
 
 /** Helpers for statements that start, wait for or cancel online index builds. */
 final class OnlineBuilds {
@@ -99,7 +99,7 @@ final class OnlineBuilds {
      */
     static void await(Job build, String statement, SessionControl session) {
         try {
-            build.await(session.cancellation(), session.buildListener()::onProgress);
+            build.await(session.cancellation(), session.jobListener()::onProgress);
         } catch (TarnException e) {
             if (isStatementCanceled(e)) {
                 build.cancel(statement + " was aborted: " + e.primaryMessage());
@@ -129,7 +129,7 @@ final class OnlineBuilds {
         session.requireWritable(statement);
         build.cancel(statement);
         try {
-            build.await(session.cancellation(), session.buildListener()::onProgress);
+            build.await(session.cancellation(), session.jobListener()::onProgress);
         } catch (TarnException e) {
             if (!build.isEnded()) {
                 throw build.statementError(e);

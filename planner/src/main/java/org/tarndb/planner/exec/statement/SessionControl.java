@@ -23,7 +23,7 @@ public interface SessionControl {
     Cancellation cancellation();
 
     /** Returns the listener for online index builds that the command waits for. */
-    BuildListener buildListener();
+    BuildListener jobListener();
 
     /** Returns the view that a query in this session would read now. */
     ReadView view();

@@ -25,7 +25,7 @@ final class ScaleTrial {
 
     private static final int WRITERS = 2;
     private static final long WRITE_PAUSE_MILLIS = 3;
-    private static final String BUILDS = " FROM information_schema.tarn_index_builds";
+    private static final String BUILDS = " FROM information_schema.tarn_jobs";
 
     private final Target target;
     private final Statement statement;
