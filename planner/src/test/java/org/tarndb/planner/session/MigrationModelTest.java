@@ -40,8 +40,8 @@ class MigrationModelTest {
     @Test
     @Tag("both-tiers")
     void equalsSerialExecutionInCommitOrder() {
-        // In the last seeds, a statement is planned on DDL that then rolls back.
-        LongStream.concat(seeds(Sweep.count(50, 200)), LongStream.of(4886, 52919, 75404))
+        // In seed 618, a write reads a table under migration. In the others, it is planned on DDL that rolls back.
+        LongStream.concat(seeds(Sweep.count(50, 200)), LongStream.of(618, 4886, 52919, 75404))
                 .forEach(seed -> {
                     Schedule schedule = new Schedule(seed, true);
                     try {
