@@ -16,10 +16,10 @@ import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.AlterUser;
 import org.tarndb.parser.ast.statement.ChangePrivileges;
-import org.tarndb.parser.ast.statement.ChangePrivileges.Target;
 import org.tarndb.parser.ast.statement.CreateUser;
 import org.tarndb.parser.ast.statement.DropOwned;
 import org.tarndb.parser.ast.statement.DropUser;
+import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.ReassignOwned;
 import org.tarndb.parser.ast.statement.SetVariable;
 import org.tarndb.parser.ast.statement.Statement;
@@ -119,7 +119,8 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
         return new ChangePrivileges(
                 context.REVOKE() != null,
                 words(context.privileges().privilege()),
-                target(target),
+                type(target),
+                target.ALL() != null,
                 target.identifier().isEmpty()
                         ? names.qualified(target.qualifiedName())
                         : words(target.identifier()).stream()
@@ -131,14 +132,13 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
                 source.position(context));
     }
 
-    private static Target target(TarnParser.GrantTargetContext context) {
+    private static ObjectType type(TarnParser.GrantTargetContext context) {
         if (context.ALL() != null) {
-            return context.TABLES() != null ? Target.ALL_TABLES_IN_SCHEMA : Target.ALL_SEQUENCES_IN_SCHEMA;
+            return context.TABLES() != null ? ObjectType.TABLE : ObjectType.SEQUENCE;
         }
-        if (context.identifier().isEmpty()) {
-            return context.SEQUENCE() != null ? Target.SEQUENCE : Target.TABLE;
-        }
-        return context.SCHEMA() != null ? Target.SCHEMA : Target.DATABASE;
+        return context.getChild(0) == context.qualifiedName(0)
+                ? ObjectType.TABLE
+                : DdlBuilder.objectType(context.getChild(0));
     }
 
     /** Rewrites {@code SET ROLE x} as {@code SET role = 'x'}, and SET SESSION AUTHORIZATION likewise. */

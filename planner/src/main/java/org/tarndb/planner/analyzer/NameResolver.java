@@ -190,7 +190,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
                 .toList();
         return errorAt(
                         name,
-                        kind == ObjectKind.TYPE ? ErrorCode.UNDEFINED_OBJECT : ErrorCode.UNDEFINED_TABLE,
+                        kind.isRelation() ? ErrorCode.UNDEFINED_TABLE : ErrorCode.UNDEFINED_OBJECT,
                         kind.label() + " \"" + name + "\" does not exist")
                 .withHint(SpellingHints.suggest(resolved.name(), candidates));
     }

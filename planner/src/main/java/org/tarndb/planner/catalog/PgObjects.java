@@ -149,7 +149,7 @@ public final class PgObjects {
             domain.checks()
                     .forEach(check -> add(new PgConstraint(
                             TypeOids.ofObject(check.id()), check.name(), table, null, null, check, true)));
-        } else {
+        } else if (object.kind().isRelation()) {
             add(PgRelation.of(object));
         }
     }
@@ -211,9 +211,7 @@ public final class PgObjects {
         long oid = TypeOids.ofObject(address.id());
         long indexOid = PgRelation.indexOid(address.id(), address.part());
         return switch (address.kind()) {
-            case DATABASE, PUBLISHED_TABLE -> null;
             case SCHEMA -> new Location(PG_NAMESPACE_OID, schemas.getOrDefault(address.name(), 0L), 0);
-            case TABLE, VIEW, SEQUENCE, COLUMN -> new Location(PG_CLASS_OID, oid, address.part());
             case TYPE -> new Location(PG_TYPE_OID, oid, 0);
             case DEFAULT ->
                 types.containsKey(oid)
@@ -225,6 +223,8 @@ public final class PgObjects {
                 long constraint = relations.containsKey(indexOid) ? indexOid + 1 : indexOid;
                 yield constraints.containsKey(constraint) ? new Location(PG_CONSTRAINT_OID, constraint, 0) : null;
             }
+            case COLUMN -> new Location(PG_CLASS_OID, oid, address.part());
+            default -> address.kind().isRelation() ? new Location(PG_CLASS_OID, oid, 0) : null;
         };
     }
 

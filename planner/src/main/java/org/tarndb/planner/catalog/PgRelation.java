@@ -18,7 +18,6 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.TypeOids;
 
@@ -86,10 +85,7 @@ public record PgRelation(
 
     /** Returns {@code pg_class.relkind}. */
     public char kind() {
-        if (object instanceof TableDef) {
-            return index == null ? 'r' : 'i';
-        }
-        return object instanceof SequenceDef ? 'S' : 'v';
+        return index != null ? 'i' : object == null ? 'v' : object.kind().relkind();
     }
 
     /** Returns the table of a relation that is a table or an index. */

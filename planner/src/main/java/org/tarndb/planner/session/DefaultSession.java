@@ -32,7 +32,6 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
@@ -400,7 +399,7 @@ public final class DefaultSession implements Session {
     public List<TableInfo> tables(BiPredicate<String, String> filter) {
         ReadView view = view();
         return view.catalog().objects().stream()
-                .filter(object -> object.kind() != ObjectKind.TYPE
+                .filter(object -> object.kind().isRelation()
                         && searchPath().canAccess(object.name().schema()))
                 .filter(table -> filter.test(table.name().schema(), table.name().name()))
                 .map(table -> TableDescriptions.describe(view, table))

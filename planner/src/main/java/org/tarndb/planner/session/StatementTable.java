@@ -87,13 +87,13 @@ import org.tarndb.planner.command.ddl.CreateViewPlan;
 import org.tarndb.planner.command.ddl.DdlContext;
 import org.tarndb.planner.command.ddl.DdlPlanner;
 import org.tarndb.planner.command.ddl.DomainHandler;
-import org.tarndb.planner.command.ddl.EnumCommands;
 import org.tarndb.planner.command.ddl.GrantExecutor;
 import org.tarndb.planner.command.ddl.ObjectCommands;
 import org.tarndb.planner.command.ddl.OwnerCommands;
 import org.tarndb.planner.command.ddl.ReindexPlan;
 import org.tarndb.planner.command.ddl.SequenceCommands;
 import org.tarndb.planner.command.ddl.TableCommands;
+import org.tarndb.planner.command.ddl.TypeHandler;
 import org.tarndb.planner.command.ddl.UserCommands;
 import org.tarndb.planner.command.snapshot.AlterPublicationPlan;
 import org.tarndb.planner.command.snapshot.BackupPlanner;
@@ -232,17 +232,17 @@ final class StatementTable {
                 "ALTER DOMAIN",
                 owner(ObjectType.DOMAIN, AlterDomain::name),
                 ddl(DomainHandler::alter));
-        define(CreateEnum.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(EnumCommands::create));
+        define(CreateEnum.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(TypeHandler::create));
         define(
                 AddEnumValue.class,
                 "ALTER TYPE",
                 owner(ObjectType.TYPE, AddEnumValue::name),
-                ddl(EnumCommands::addValue));
+                ddl(TypeHandler::addValue));
         define(
                 RenameEnumValue.class,
                 "ALTER TYPE",
                 owner(ObjectType.TYPE, RenameEnumValue::name),
-                (planner, node) -> EnumCommands.planRename(node, planner.queriesAtExecution()));
+                (planner, node) -> TypeHandler.planRename(node, planner.queriesAtExecution()));
         define(CreateExtension.class, "CREATE EXTENSION", ANY_USER, plan(DdlPlanner::createExtension));
         define(Rename.class, node -> "ALTER " + node.type(), StatementRules::rename, ddl(ObjectCommands::rename));
         define(

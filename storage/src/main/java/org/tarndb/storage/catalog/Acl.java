@@ -40,7 +40,7 @@ public record Acl(
             entries.add(new Entry(UserDef.PUBLIC_ID, owner, Privilege.TEMPORARY, false));
             entries.add(new Entry(UserDef.PUBLIC_ID, owner, Privilege.CONNECT, false));
         }
-        for (Privilege privilege : Privilege.allFor(kind)) {
+        for (Privilege privilege : kind.privileges()) {
             entries.add(new Entry(owner, owner, privilege, false));
         }
         return new Acl(owner, entries, false);

@@ -39,8 +39,7 @@ public record Authorizer(Catalog catalog, long userId) {
 
     /** Returns whether the user owns an object or has any privilege on it. */
     public boolean canSee(ObjectAddress address) {
-        return owns(address)
-                || Privilege.allFor(address.kind()).stream().anyMatch(privilege -> has(address, privilege));
+        return owns(address) || address.kind().privileges().stream().anyMatch(privilege -> has(address, privilege));
     }
 
     /** Returns the privileges of an object's owner. */

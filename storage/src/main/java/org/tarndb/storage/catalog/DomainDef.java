@@ -96,6 +96,7 @@ public record DomainDef(
                 .orElse(null);
     }
 
+    @Override
     public DomainDef withName(ObjectName newName) {
         return new DomainDef(id, newName, value, checks);
     }
@@ -110,12 +111,13 @@ public record DomainDef(
                 id,
                 name,
                 value,
-                Stream.concat(withoutCheck(check.id()).checks.stream(), Stream.of(check))
+                Stream.concat(withoutPart(check.id()).checks.stream(), Stream.of(check))
                         .sorted(Comparator.comparingLong(CheckDef::id))
                         .toList());
     }
 
-    public DomainDef withoutCheck(long checkId) {
+    @Override
+    public DomainDef withoutPart(long checkId) {
         return new DomainDef(
                 id,
                 name,

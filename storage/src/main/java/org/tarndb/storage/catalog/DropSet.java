@@ -120,9 +120,6 @@ public final class DropSet {
         String name = catalog.nameOf(address);
         return switch (address.kind()) {
             case SCHEMA, DATABASE -> address.describe(catalog);
-            case TABLE, VIEW, SEQUENCE, TYPE, INDEX ->
-                address.kind().label() + " "
-                        + new ObjectName(catalog.containerOf(address).name().schema(), Objects.requireNonNull(name));
             case COLUMN -> "column " + name + " of " + describe(ObjectAddress.of(catalog.containerOf(address)));
             case CONSTRAINT ->
                 "constraint " + name
@@ -132,6 +129,9 @@ public final class DropSet {
             case DEFAULT -> "default value for " + describe(address.as(ObjectKind.COLUMN));
             case PUBLISHED_TABLE ->
                 "publication of " + describe(ObjectAddress.table(address.part())) + " in publication " + address.name();
+            default ->
+                address.kind().label() + " "
+                        + new ObjectName(catalog.containerOf(address).name().schema(), Objects.requireNonNull(name));
         };
     }
 }

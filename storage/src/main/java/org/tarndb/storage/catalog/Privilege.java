@@ -19,6 +19,10 @@ public enum Privilege {
     CONNECT('c'),
     MAINTAIN('m');
 
+    /** The privileges on a table or view. */
+    static final List<Privilege> ON_ROWS =
+            List.of(INSERT, SELECT, UPDATE, DELETE, TRUNCATE, REFERENCES, TRIGGER, MAINTAIN);
+
     private final char letter;
 
     Privilege(char letter) {
@@ -38,16 +42,5 @@ public enum Privilege {
                         .filter(privilege -> privilege.name().equalsIgnoreCase(name))
                         .findFirst()
                         .orElse(null);
-    }
-
-    /** Returns the privileges that apply to a kind of object. */
-    public static List<Privilege> allFor(ObjectKind kind) {
-        return switch (kind) {
-            case TABLE, VIEW -> List.of(INSERT, SELECT, UPDATE, DELETE, TRUNCATE, REFERENCES, TRIGGER, MAINTAIN);
-            case SEQUENCE -> List.of(SELECT, UPDATE, USAGE);
-            case SCHEMA -> List.of(USAGE, CREATE);
-            case DATABASE -> List.of(CREATE, TEMPORARY, CONNECT);
-            case TYPE, INDEX, COLUMN, CONSTRAINT, DEFAULT, PUBLISHED_TABLE -> List.of();
-        };
     }
 }

@@ -3,6 +3,7 @@ package org.tarndb.storage.catalog;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** An object that has an ID and belongs to a schema, such as a table or a type. Implementations are immutable. */
 public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, TypeDef, DomainDef {
@@ -12,6 +13,19 @@ public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, Typ
     ObjectName name();
 
     ObjectKind kind();
+
+    /** Returns a copy with another name or schema. */
+    SchemaObject withName(ObjectName newName);
+
+    /** Returns the part of a table that determines this object's schema and owner, or null if it is independent. */
+    default @Nullable ObjectAddress owner() {
+        return null;
+    }
+
+    /** Returns a copy without a part that has been dropped. A table's parts are instead removed by table changes. */
+    default SchemaObject withoutPart(long part) {
+        throw new UnsupportedOperationException(describe() + " has no part " + part);
+    }
 
     default Namespace namespace() {
         return Namespace.RELATION;

@@ -48,6 +48,7 @@ public record SequenceDef(
         return catalog.ownerOf(ObjectAddress.of(this)) != null;
     }
 
+    @Override
     public SequenceDef withName(ObjectName newName) {
         return new SequenceDef(id, newName, options, owner, counterId, initialValue);
     }

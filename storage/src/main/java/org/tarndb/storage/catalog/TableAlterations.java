@@ -150,10 +150,6 @@ public final class TableAlterations {
                 .build();
     }
 
-    public static TableDef withName(TableDef table, ObjectName name) {
-        return table.toBuilder().name(name).build();
-    }
-
     /**
      * Returns the definition after a full table rewrite.
      *

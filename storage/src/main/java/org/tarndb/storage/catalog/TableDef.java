@@ -109,6 +109,11 @@ public final class TableDef implements SchemaObject {
     }
 
     @Override
+    public TableDef withName(ObjectName newName) {
+        return toBuilder().name(newName).build();
+    }
+
+    @Override
     public long id() {
         return id;
     }

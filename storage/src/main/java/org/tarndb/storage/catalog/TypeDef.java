@@ -45,6 +45,7 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
         return SqlType.enumOf(definition);
     }
 
+    @Override
     public TypeDef withName(ObjectName newName) {
         return new TypeDef(definition.withName(newName.schema(), newName.name()));
     }

@@ -39,6 +39,7 @@ public record ViewDef(
         return query.text();
     }
 
+    @Override
     public ViewDef withName(ObjectName newName) {
         return new ViewDef(id, newName, columns, query);
     }

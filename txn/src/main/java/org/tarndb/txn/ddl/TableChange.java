@@ -168,7 +168,7 @@ public sealed interface TableChange {
     record Rename(@Stored(1) ObjectName name) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
-            return TableAlterations.withName(table, name);
+            return table.withName(name);
         }
     }
 

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.DropSet;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -87,41 +86,43 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
         TableDef table = catalog.table(address.id());
         return switch (address.kind()) {
             case PUBLISHED_TABLE -> 0;
-            case TABLE, VIEW, SEQUENCE, TYPE -> 1;
             case CONSTRAINT ->
                 table != null && table.foreignKey(address.part()) != null
                         ? 2
                         : address.part() == ForeignKeyDef.PRIMARY_KEY ? 4 : 3;
             case INDEX, DEFAULT -> 3;
             case COLUMN, SCHEMA, DATABASE -> 5;
+            default -> 1;
         };
     }
 
     private void remove(ObjectAddress address) {
         Catalog catalog = statement.catalog();
-        Runnable removal = switch (address.kind()) {
-            case DATABASE -> throw new IllegalArgumentException("cannot drop the database");
-            case SCHEMA -> () -> statement.changeCatalog(new CatalogChange.DropSchema(address.name()));
-            case TABLE, VIEW, SEQUENCE, TYPE ->
-                () -> statement.changeCatalog(CatalogChange.drop(catalog.containerOf(address)));
-            case PUBLISHED_TABLE -> () -> schema.publications().removeTable(address.name(), table(address.part()));
-            case INDEX ->
-                () -> schema.indexes()
-                        .remove(
-                                table(address.id()),
-                                requireNonNull(table(address.id()).index(address.part())));
-            case CONSTRAINT ->
-                catalog.containerOf(address) instanceof DomainDef domain
-                        ? () -> schema.replaceObject(domain.withoutCheck(address.part()))
-                        : () -> schema.constraints()
-                                .remove(table(address.id()), address.part(), requireNonNull(catalog.nameOf(address)));
-            case DEFAULT -> () -> new TableEditor(statement, schema).removeDefault(table(address.id()), address.part());
-            case COLUMN -> () -> new TableEditor(statement, schema).removeColumn(table(address.id()), address.part());
-        };
-        removal.run();
+        if (address.kind().isPart()) {
+            removePart(catalog.containerOf(address), address);
+        } else if (address.kind() == ObjectKind.SCHEMA) {
+            statement.changeCatalog(new CatalogChange.DropSchema(address.name()));
+        } else if (address.kind() == ObjectKind.PUBLISHED_TABLE) {
+            schema.publications().removeTable(address.name(), requireNonNull(catalog.table(address.part())));
+        } else {
+            statement.changeCatalog(CatalogChange.drop(catalog.containerOf(address)));
+        }
     }
 
-    private TableDef table(long id) {
-        return requireNonNull(statement.catalog().table(id));
+    private void removePart(SchemaObject container, ObjectAddress address) {
+        long part = address.part();
+        if (!(container instanceof TableDef table)) {
+            schema.replaceObject(container.withoutPart(part));
+            return;
+        }
+        switch (address.kind()) {
+            case INDEX -> schema.indexes().remove(table, requireNonNull(table.index(part)));
+            case CONSTRAINT ->
+                schema.constraints()
+                        .remove(table, part, requireNonNull(statement.catalog().nameOf(address)));
+            case DEFAULT -> new TableEditor(statement, schema).removeDefault(table, part);
+            case COLUMN -> new TableEditor(statement, schema).removeColumn(table, part);
+            default -> throw new IllegalArgumentException("cannot drop " + address);
+        }
     }
 }

@@ -16,7 +16,6 @@ import org.tarndb.storage.catalog.DropSet;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -170,7 +169,7 @@ public final class SchemaEditor {
         if (!tryReserveName(name)) {
             SchemaObject existing = statement.catalog().object(name);
             throw new TarnException(
-                    existing != null && existing.kind() == ObjectKind.TYPE
+                    existing != null && !existing.kind().isRelation()
                             ? ErrorCode.DUPLICATE_OBJECT
                             : ErrorCode.DUPLICATE_TABLE,
                     (existing == null ? "index \"" + name + "\"" : existing.describe()) + " already exists");

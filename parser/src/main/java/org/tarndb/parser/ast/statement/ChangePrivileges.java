@@ -9,28 +9,20 @@ import org.tarndb.parser.ast.QualifiedName;
  * A GRANT or REVOKE statement.
  *
  * @param privileges empty for ALL
+ * @param allInSchema whether {@code names} are the schemas of ALL ... IN SCHEMA
  * @param grantOption whether WITH GRANT OPTION or GRANT OPTION FOR is specified
  */
 public record ChangePrivileges(
         boolean revoke,
         List<Identifier> privileges,
-        Target target,
+        ObjectType type,
+        boolean allInSchema,
         List<QualifiedName> names,
         List<Identifier> grantees,
         boolean grantOption,
         DropBehavior behavior,
         Position position)
         implements Statement {
-    /** The keywords after ON. */
-    public enum Target {
-        TABLE,
-        SEQUENCE,
-        SCHEMA,
-        DATABASE,
-        ALL_TABLES_IN_SCHEMA,
-        ALL_SEQUENCES_IN_SCHEMA
-    }
-
     public ChangePrivileges {
         privileges = List.copyOf(privileges);
         names = List.copyOf(names);

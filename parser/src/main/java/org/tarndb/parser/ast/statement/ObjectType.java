@@ -1,7 +1,8 @@
 package org.tarndb.parser.ast.statement;
 
-/** The kind of object that a DROP, ALTER or COMMENT statement names. */
+/** The kind of object that a DROP, ALTER, COMMENT or GRANT statement names. */
 public enum ObjectType {
+    DATABASE,
     SCHEMA,
     TABLE,
     VIEW,

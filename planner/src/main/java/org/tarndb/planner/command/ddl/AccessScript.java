@@ -17,7 +17,6 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.UserDef;
 
 /** The statements that recreate users, owners and privileges. The owner becomes the grantor of every privilege. */
@@ -63,9 +62,10 @@ final class AccessScript {
 
     private void addAcl(ObjectAddress address) {
         Acl acl = catalog.access().acl(address);
-        String object = (address.kind() == ObjectKind.VIEW ? ObjectKind.TABLE : address.kind()) + " "
+        String object = (address.kind().hasRows() ? ObjectKind.TABLE : address.kind()) + " "
                 + new DdlGenerator(catalog).address(address);
-        boolean followsTable = catalog.object(address.id()) instanceof SequenceDef sequence && sequence.owner() != null;
+        SchemaObject found = catalog.object(address.id());
+        boolean followsTable = found != null && found.owner() != null;
         if (acl.owner() != UserDef.BUILT_IN.id() && !followsTable) {
             statements.add("ALTER " + object + " OWNER TO " + name(acl.owner()));
         }

@@ -17,7 +17,6 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.DropSet;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -121,11 +120,7 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         if (!Catalog.isSystemSchema(schema)) {
             names().requireSchema(schema);
         }
-        SchemaObject object =
-                names().require(name, type == ObjectType.DOMAIN ? ObjectKind.TYPE : ObjectKind.valueOf(type.name()));
-        if (type == ObjectType.DOMAIN && !(object instanceof DomainDef)) {
-            throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a domain");
-        }
+        SchemaObject object = ObjectHandler.of(type).resolve(names(), name);
         schema().lock(object, mode);
         return catalog().object(object.id());
     }
@@ -139,7 +134,7 @@ public record DdlContext(SessionControl session, StatementScope scope) {
     /** Returns the type of the view or sequence that a name of type TABLE denotes, and otherwise the given type. */
     ObjectType actualType(QualifiedName name, ObjectType type) {
         SchemaObject found = names().find(name);
-        return type == ObjectType.TABLE && found != null && found.kind() != ObjectKind.TYPE
+        return type == ObjectType.TABLE && found != null && found.kind().isRelation()
                 ? ObjectType.valueOf(found.kind().name())
                 : type;
     }

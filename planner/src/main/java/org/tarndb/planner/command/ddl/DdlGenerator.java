@@ -180,12 +180,12 @@ public final class DdlGenerator {
         String name = requireNonNull(catalog.nameOf(address));
         return switch (address.kind()) {
             case SCHEMA, DATABASE, PUBLISHED_TABLE -> quote(name);
-            case TABLE, VIEW, SEQUENCE, TYPE, INDEX -> sibling(catalog.containerOf(address), name);
             case COLUMN, DEFAULT -> name(catalog.containerOf(address)) + "." + quote(name);
             case CONSTRAINT ->
                 quote(name)
                         + (catalog.table(address.id()) == null ? " ON DOMAIN " : " ON ")
                         + name(catalog.containerOf(address));
+            default -> sibling(catalog.containerOf(address), name);
         };
     }
 

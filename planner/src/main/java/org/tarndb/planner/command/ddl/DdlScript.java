@@ -132,7 +132,7 @@ public final class DdlScript {
 
     /** Returns whether an expression uses a relation or sequence, which may depend on the expression's object. */
     static boolean mayCloseCycle(StoredSql sql) {
-        return sql.uses().stream().anyMatch(used -> used.kind().hasRows() || used.kind() == ObjectKind.SEQUENCE);
+        return sql.uses().stream().anyMatch(used -> used.kind().isRelation());
     }
 
     /** Adds a part once all objects exist. */

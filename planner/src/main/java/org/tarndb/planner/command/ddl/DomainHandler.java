@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.AlterDomain;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
@@ -22,6 +23,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.exec.modify.ColumnValue;
@@ -42,7 +44,11 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** The handler of domains, with CREATE DOMAIN and ALTER DOMAIN. */
-public final class DomainHandler implements ObjectHandler<DomainDef> {
+public final class DomainHandler extends ObjectHandler<DomainDef> {
+    DomainHandler() {
+        super(ObjectKind.TYPE, DomainDef.class);
+    }
+
     /** The maximum length of a chain of domains over domains. Each definition embeds that of its base. */
     private static final int MAX_DEPTH = 32;
 
@@ -128,13 +134,13 @@ public final class DomainHandler implements ObjectHandler<DomainDef> {
                                                         .withDefault(domain.value(), expression));
                             case ADD_NOT_NULL ->
                                 notNull == null ? validate(ddl, domain, constraint(ddl, domain, name, null)) : domain;
-                            case DROP_NOT_NULL -> notNull == null ? domain : domain.withoutCheck(notNull.id());
+                            case DROP_NOT_NULL -> notNull == null ? domain : domain.withoutPart(notNull.id());
                             case ADD_CHECK -> validate(ddl, domain, constraint(ddl, domain, name, expression));
                             case ADD_CHECK_NOT_VALID ->
                                 domain.withCheck(constraint(ddl, domain, name, expression)
                                         .withValidated(false));
                             case DROP_CONSTRAINT ->
-                                domain.withoutCheck(require(ddl, domain, name).id());
+                                domain.withoutPart(require(ddl, domain, name).id());
                             case DROP_CONSTRAINT_IF_EXISTS -> dropIfExists(ddl, domain, requireNonNull(name));
                             case RENAME_CONSTRAINT ->
                                 domain.withCheck(require(ddl, domain, name)
@@ -158,7 +164,7 @@ public final class DomainHandler implements ObjectHandler<DomainDef> {
         if (address == null) {
             ddl.notice("constraint \"" + name + "\" of " + domain.describe() + " does not exist, skipping");
         }
-        return address == null ? domain : domain.withoutCheck(address.part());
+        return address == null ? domain : domain.withoutPart(address.part());
     }
 
     /** Checks the stored values of a domain against a constraint, and returns the domain with that constraint. */
@@ -223,17 +229,20 @@ public final class DomainHandler implements ObjectHandler<DomainDef> {
     }
 
     @Override
-    public void rename(DdlContext ddl, DomainDef domain, ObjectName name) {
-        ddl.schema().replaceObject(domain.withName(name));
+    SchemaObject resolve(NameResolver names, QualifiedName name) {
+        if (super.resolve(names, name) instanceof DomainDef domain) {
+            return domain;
+        }
+        throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a domain");
     }
 
     @Override
-    public void rewrite(DdlContext ddl, DomainDef domain, SqlRewriter rewriter) {
+    void rewrite(DdlContext ddl, DomainDef domain, SqlRewriter rewriter) {
         rewrite(ddl, domain, (expression, isDefault) -> rewriter);
     }
 
     @Override
-    public void rewriteBound(
+    void rewriteBound(
             DdlContext ddl, DomainDef domain, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
         BindContext context = planner.context();
         rewrite(ddl, domain, (expression, isDefault) -> {
@@ -263,7 +272,7 @@ public final class DomainHandler implements ObjectHandler<DomainDef> {
     }
 
     @Override
-    public void dump(DomainDef domain, DdlScript script) {
+    void dump(DomainDef domain, DdlScript script) {
         String alter = "ALTER DOMAIN " + DdlGenerator.name(domain);
         StringBuilder create = new StringBuilder(
                 "CREATE DOMAIN " + DdlGenerator.name(domain) + " AS " + DdlGenerator.declaredType(domain.value()));

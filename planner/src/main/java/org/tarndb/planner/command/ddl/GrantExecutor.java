@@ -3,13 +3,12 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.ChangePrivileges;
 import org.tarndb.parser.ast.statement.DropBehavior;
-import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
@@ -19,7 +18,6 @@ import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -48,17 +46,24 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
     }
 
     private Stream<ObjectAddress> objects(QualifiedName name) {
-        NameResolver names = ddl.names();
-        return switch (node.target()) {
-            case TABLE ->
-                Stream.of(address(
-                        names.find(name) instanceof SequenceDef sequence ? sequence : names.requireRelation(name)));
-            case SEQUENCE -> Stream.of(address(names.requireSequence(name)));
-            case SCHEMA -> Stream.of(ObjectAddress.schema(schema(name)));
-            case DATABASE -> Stream.of(database(name));
-            case ALL_TABLES_IN_SCHEMA -> allIn(schema(name), Set.of(ObjectKind.TABLE, ObjectKind.VIEW));
-            case ALL_SEQUENCES_IN_SCHEMA -> allIn(schema(name), Set.of(ObjectKind.SEQUENCE));
-        };
+        if (node.allInSchema()) {
+            String schema = schema(name);
+            return ddl.catalog().objects().stream()
+                    .filter(object -> object.name().schema().equals(schema))
+                    .filter(ObjectHandler.of(node.type())::includes)
+                    .map(this::address);
+        }
+        return Stream.of(
+                switch (node.type()) {
+                    case DATABASE -> database(name);
+                    case SCHEMA -> ObjectAddress.schema(schema(name));
+                    // ON TABLE accepts any relation.
+                    case TABLE ->
+                        address(Objects.requireNonNull(ddl.names()
+                                .catalog()
+                                .object(ddl.names().requireRelation(name).id())));
+                    default -> address(ObjectHandler.of(node.type()).resolve(ddl.names(), name));
+                });
     }
 
     private ObjectAddress address(SchemaObject object) {
@@ -82,18 +87,12 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
         return ObjectAddress.DATABASE;
     }
 
-    private Stream<ObjectAddress> allIn(String schema, Set<ObjectKind> kinds) {
-        return ddl.catalog().objects().stream()
-                .filter(object -> object.name().schema().equals(schema) && kinds.contains(object.kind()))
-                .map(this::address);
-    }
-
     private static Privilege privilege(Identifier name, ObjectKind kind) {
         Privilege privilege = Privilege.find(name.text());
         if (privilege == null) {
             throw errorAt(name, ErrorCode.SYNTAX_ERROR, "unrecognized privilege type \"" + name + "\"");
         }
-        if (!Privilege.allFor(kind).contains(privilege)) {
+        if (!kind.privileges().contains(privilege)) {
             throw errorAt(
                     name,
                     ErrorCode.INVALID_GRANT_OPERATION,
@@ -124,7 +123,7 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
     /** Returns the requested privileges for which the grantor has the grant option, and warns about the others. */
     private List<Privilege> grantable(Acl acl, ObjectAddress object, long grantor) {
         List<Privilege> requested = node.privileges().isEmpty()
-                ? Privilege.allFor(object.kind())
+                ? object.kind().privileges()
                 : node.privileges().stream()
                         .map(name -> privilege(name, object.kind()))
                         .toList();

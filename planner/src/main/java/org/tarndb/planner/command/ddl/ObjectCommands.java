@@ -24,7 +24,6 @@ import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -140,8 +139,11 @@ public final class ObjectCommands {
             throw errorAt(
                     schema, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot move objects into or out of temporary schemas");
         }
-        if (object instanceof SequenceDef sequence && sequence.owner() != null) {
-            throw errorAt(schema, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot move an owned sequence into another schema");
+        if (object.owner() != null) {
+            throw errorAt(
+                    schema,
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "cannot move an owned " + object.kind().label() + " into another schema");
         }
         moveIfNeeded(ddl, object, schema.text());
     }

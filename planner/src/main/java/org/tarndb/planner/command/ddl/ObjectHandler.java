@@ -1,44 +1,82 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.QueryPlanner;
-import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 
 /**
- * The operations that differ between the kinds of schema objects. DROP, RENAME, COMMENT, ownership and dumps are
- * generic, and find the affected objects in the catalog's dependency graph. Implementations are stateless.
+ * The operations that differ between the kinds of schema objects. DROP, RENAME, SET SCHEMA, OWNER TO, COMMENT, GRANT
+ * and dumps are generic, and find the affected objects in the catalog's dependency graph. Handlers are stateless.
  */
-interface ObjectHandler<T extends SchemaObject> {
-    @SuppressWarnings("unchecked") // Each kind has one class of definition.
+abstract class ObjectHandler<T extends SchemaObject> {
+    private final ObjectKind kind;
+    private final Class<T> definition;
+
+    ObjectHandler(ObjectKind kind, Class<T> definition) {
+        this.kind = kind;
+        this.definition = definition;
+    }
+
+    /** Returns the handler of the schema objects that a keyword denotes. */
+    static ObjectHandler<?> of(ObjectType type) {
+        return Objects.requireNonNull(find(type), type::name);
+    }
+
+    @SuppressWarnings("unchecked") // The filter checks the class.
     static <T extends SchemaObject> ObjectHandler<T> of(T object) {
-        return (ObjectHandler<T>)
-                switch (object.kind()) {
-                    case TABLE -> new TableHandler();
-                    case VIEW -> new ViewHandler();
-                    case SEQUENCE -> new SequenceHandler();
-                    case TYPE -> object instanceof DomainDef ? new DomainHandler() : new TypeHandler();
-                    case SCHEMA, DATABASE, INDEX, COLUMN, CONSTRAINT, DEFAULT, PUBLISHED_TABLE ->
-                        throw new IllegalArgumentException(object.kind() + " is not a schema object");
-                };
+        return (ObjectHandler<T>) Stream.of(ObjectType.values())
+                .map(ObjectHandler::find)
+                .filter(handler -> handler != null && handler.definition.isInstance(object))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static @Nullable ObjectHandler<?> find(ObjectType type) {
+        return switch (type) {
+            case TABLE -> new TableHandler();
+            case VIEW -> new ViewHandler();
+            case SEQUENCE -> new SequenceHandler();
+            case TYPE -> new TypeHandler();
+            case DOMAIN -> new DomainHandler();
+            case DATABASE, SCHEMA, INDEX, COLUMN, CONSTRAINT -> null;
+        };
+    }
+
+    /** Looks up the object that a statement names. Throws UNDEFINED_TABLE, UNDEFINED_OBJECT or WRONG_OBJECT_TYPE. */
+    SchemaObject resolve(NameResolver names, QualifiedName name) {
+        return names.require(name, kind);
+    }
+
+    /** Returns whether {@code GRANT ... ON ALL ... IN SCHEMA} with this handler's keyword includes an object. */
+    boolean includes(SchemaObject object) {
+        return object.kind() == kind;
     }
 
     /** Changes the name or the schema of a locked object. The caller updates the SQL that refers to it. */
-    void rename(DdlContext ddl, T object, ObjectName name);
+    void rename(DdlContext ddl, T object, ObjectName name) {
+        ddl.schema().replaceObject(object.withName(name));
+    }
 
-    /** Rewrites the SQL that a locked object stores, after a change to an object that it uses. */
-    void rewrite(DdlContext ddl, T object, SqlRewriter rewriter);
+    /** Rewrites any SQL that a locked object stores, after a change to an object that it uses. */
+    void rewrite(DdlContext ddl, T object, SqlRewriter rewriter) {}
 
     /**
-     * Rewrites stored SQL with a rewriter that depends on the types of its literals.
+     * Rewrites any stored SQL with a rewriter that depends on the types of its literals.
      *
      * @param object the definition in the catalog of {@code planner}, in which the SQL is bound
      */
-    void rewriteBound(DdlContext ddl, T object, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters);
+    void rewriteBound(DdlContext ddl, T object, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {}
 
     /** Adds the statements that recreate an object and its parts to a dump. */
-    void dump(T object, DdlScript script);
+    abstract void dump(T object, DdlScript script);
 }

@@ -10,7 +10,6 @@ import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -38,9 +37,7 @@ public final class OwnerCommands {
 
     private static void alter(DdlContext ddl, SchemaObject object, long owner) {
         ObjectAddress address = ObjectAddress.of(object);
-        if (object instanceof SequenceDef sequence
-                && sequence.owner() != null
-                && ddl.catalog().access().acl(address).owner() != owner) {
+        if (object.owner() != null && ddl.catalog().access().acl(address).owner() != owner) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot change owner of " + object.describe())
                     .withHint("Change the owner of its table instead.");
         }

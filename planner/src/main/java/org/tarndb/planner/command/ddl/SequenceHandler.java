@@ -2,30 +2,18 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
-import java.util.function.Function;
-import org.tarndb.parser.print.SqlRewriter;
-import org.tarndb.planner.analyzer.Coercer;
-import org.tarndb.planner.analyzer.QueryPlanner;
-import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.version.SequencePosition;
 
 /** The handler of sequences. */
-final class SequenceHandler implements ObjectHandler<SequenceDef> {
-    @Override
-    public void rename(DdlContext ddl, SequenceDef sequence, ObjectName name) {
-        ddl.schema().replaceObject(sequence.withName(name));
+final class SequenceHandler extends ObjectHandler<SequenceDef> {
+    SequenceHandler() {
+        super(ObjectKind.SEQUENCE, SequenceDef.class);
     }
 
     @Override
-    public void rewrite(DdlContext ddl, SequenceDef sequence, SqlRewriter rewriter) {}
-
-    @Override
-    public void rewriteBound(
-            DdlContext ddl, SequenceDef sequence, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {}
-
-    @Override
-    public void dump(SequenceDef sequence, DdlScript script) {
+    void dump(SequenceDef sequence, DdlScript script) {
         String name = DdlGenerator.name(sequence);
         if (!sequence.isIdentityIn(script.catalog)) {
             script.create(

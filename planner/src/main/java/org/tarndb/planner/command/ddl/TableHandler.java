@@ -14,25 +14,34 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.ddl.TableAlteration;
 
 /** The handler of tables. */
-final class TableHandler implements ObjectHandler<TableDef> {
+final class TableHandler extends ObjectHandler<TableDef> {
+    TableHandler() {
+        super(ObjectKind.TABLE, TableDef.class);
+    }
+
     @Override
-    public void rename(DdlContext ddl, TableDef table, ObjectName name) {
+    boolean includes(SchemaObject object) {
+        return object.kind().hasRows();
+    }
+
+    @Override
+    void rename(DdlContext ddl, TableDef table, ObjectName name) {
         ddl.schema().alterTable(table, new TableAlteration.Rename(name));
     }
 
     @Override
-    public void rewrite(DdlContext ddl, TableDef table, SqlRewriter rewriter) {
+    void rewrite(DdlContext ddl, TableDef table, SqlRewriter rewriter) {
         StoredExpressions.rewrite(ddl.schema(), table, 0, table.columns().get(0), rewriter);
     }
 
     @Override
-    public void rewriteBound(
-            DdlContext ddl, TableDef table, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
+    void rewriteBound(DdlContext ddl, TableDef table, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
         StoredExpressions.rewriteBound(
                 ddl,
                 table,
@@ -41,7 +50,7 @@ final class TableHandler implements ObjectHandler<TableDef> {
     }
 
     @Override
-    public void dump(TableDef table, DdlScript script) {
+    void dump(TableDef table, DdlScript script) {
         String name = DdlGenerator.name(table);
         List<ColumnDef> columns = new ArrayList<>();
         for (ColumnDef column : table.columns()) {

@@ -7,24 +7,22 @@ import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.QueryPlanner;
-import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ViewDef;
 
 /** The handler of views. */
-final class ViewHandler implements ObjectHandler<ViewDef> {
-    @Override
-    public void rename(DdlContext ddl, ViewDef view, ObjectName name) {
-        ddl.schema().replaceObject(view.withName(name));
+final class ViewHandler extends ObjectHandler<ViewDef> {
+    ViewHandler() {
+        super(ObjectKind.VIEW, ViewDef.class);
     }
 
     @Override
-    public void rewrite(DdlContext ddl, ViewDef view, SqlRewriter rewriter) {
+    void rewrite(DdlContext ddl, ViewDef view, SqlRewriter rewriter) {
         ddl.schema().replaceObject(view.withSql(SqlPrinter.rewrite(new SqlParser().parse(view.sql()), rewriter)));
     }
 
     @Override
-    public void rewriteBound(
-            DdlContext ddl, ViewDef view, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
+    void rewriteBound(DdlContext ddl, ViewDef view, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
         Query query = (Query) new SqlParser().parse(view.sql());
         planner.context().inStoredSql(() -> planner.plan(query));
         ddl.schema()
@@ -33,7 +31,7 @@ final class ViewHandler implements ObjectHandler<ViewDef> {
     }
 
     @Override
-    public void dump(ViewDef view, DdlScript script) {
+    void dump(ViewDef view, DdlScript script) {
         script.create(
                 view,
                 "CREATE VIEW " + DdlGenerator.name(view) + " " + DdlGenerator.columnNames(view.columns().stream())

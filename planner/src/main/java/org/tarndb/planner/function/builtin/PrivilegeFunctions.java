@@ -118,7 +118,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
         boolean result = false;
         for (String item : TextFunctions.lower(a.text(a.count() - 1)).split(",", -1)) {
             Privilege privilege = Privilege.find(item.replace(GRANT_OPTION, "").strip());
-            if (privilege == null || !Privilege.allFor(kind).contains(privilege)) {
+            if (privilege == null || !kind.privileges().contains(privilege)) {
                 throw new TarnException(
                         ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized privilege type: \"" + item.strip() + "\"");
             }
