@@ -97,6 +97,11 @@ public final class Catalog {
         return all;
     }
 
+    /** Returns the tables that have a {@linkplain TableDef#jobs job}. */
+    public List<TableDef> tablesWithJobs() {
+        return graph.altered().values();
+    }
+
     public @Nullable TableDef table(long id) {
         return object(id) instanceof TableDef table ? table : null;
     }

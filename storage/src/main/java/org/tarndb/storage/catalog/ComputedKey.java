@@ -66,6 +66,10 @@ final class ComputedKey {
                 parts, index.columns().stream().map(IndexColumn::ordinal).toList());
     }
 
+    static RowExpressionCompiler compiler() {
+        return CompilerHolder.COMPILER;
+    }
+
     KeyCodec codec() {
         return codec;
     }

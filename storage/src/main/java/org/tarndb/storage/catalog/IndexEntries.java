@@ -16,7 +16,7 @@ import org.tarndb.storage.tree.Cursor;
  * <p>An entry is the encoded index key followed by the row key. Its value is the included columns encoded as a row, or
  * {@link #NO_VALUE}. A partial index has entries only for rows whose predicate is TRUE. Thread-safe.
  */
-public final class IndexEntries {
+public sealed class IndexEntries permits TaskEntries {
     /** The entry value in an index without included columns. */
     public static final byte[] NO_VALUE = SortedStore.NO_VALUE;
 
@@ -137,15 +137,16 @@ public final class IndexEntries {
         try {
             return key(row);
         } catch (TarnException e) {
-            if (!isEvaluationError(e)) {
-                throw e;
-            }
-            throw e.wrap(
-                            e.code(),
-                            "could not evaluate expression of index \"" + index.name() + "\": " + e.primaryMessage())
-                    .withDetail("The expression failed for row " + table.describeKey(rowKey) + " of table \""
-                            + table.name() + "\".");
+            throw isEvaluationError(e) ? writeError(rowKey, e) : e;
         }
+    }
+
+    TarnException writeError(byte[] rowKey, TarnException cause) {
+        return cause.wrap(
+                        cause.code(),
+                        "could not evaluate expression of index \"" + index.name() + "\": " + cause.primaryMessage())
+                .withDetail("The expression failed for row " + table.describeKey(rowKey) + " of table \""
+                        + table.name() + "\".");
     }
 
     /**
@@ -153,9 +154,6 @@ public final class IndexEntries {
      * been indexed.
      */
     public byte @Nullable [] keyIfComputable(byte[] row) {
-        if (!isComputed) {
-            return key(row);
-        }
         try {
             return key(row);
         } catch (TarnException e) {
@@ -217,7 +215,35 @@ public final class IndexEntries {
 
     /** Returns whether two versions of a row have equal included columns. */
     public boolean haveSameValue(byte[] before, byte[] after) {
-        return included == null || Arrays.equals(value(before), value(after));
+        return !hasValues() || Arrays.equals(value(before), value(after));
+    }
+
+    /** Returns whether this is a hidden index of a {@linkplain JobDef job}. */
+    public boolean isTask() {
+        return false;
+    }
+
+    /** Returns whether the entries are in the order of their rows. */
+    public boolean isSorted() {
+        return false;
+    }
+
+    /** Returns whether an entry can have another value than {@link #NO_VALUE}. */
+    public boolean hasValues() {
+        return included != null;
+    }
+
+    /**
+     * Returns whether an entry identifies its row. Otherwise {@link #key} is the whole entry, which can pass from one
+     * row to another, so a batch of changes must remove entries before it adds any.
+     */
+    public boolean endsWithRowKey() {
+        return true;
+    }
+
+    /** Returns the entry of a row, given its {@link #key}. */
+    public byte[] entryOf(byte[] key, byte[] rowKey) {
+        return endsWithRowKey() ? join(key, rowKey) : key;
     }
 
     /** Concatenates an index key and a row key into an entry. */

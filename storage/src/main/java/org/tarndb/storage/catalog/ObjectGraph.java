@@ -12,14 +12,16 @@ import org.tarndb.storage.tree.IdMap;
  * The schema objects of a catalog, indexed by name and by what they depend on. Immutable.
  *
  * @param references the foreign keys by ID of the referenced table, which every row change needs
+ * @param altered the tables that have a job, by ID
  */
 record ObjectGraph(
         IdMap<Outline> outlines,
         IdIndex<Outline.Name, ObjectAddress> names,
         IdIndex<ObjectAddress, List<Dependency>> dependents,
-        IdMap<List<ForeignKeyReference>> references) {
+        IdMap<List<ForeignKeyReference>> references,
+        IdMap<TableDef> altered) {
     static ObjectGraph of(List<SchemaObject> objects) {
-        ObjectGraph graph = new ObjectGraph(IdMap.empty(), new IdIndex<>(), new IdIndex<>(), IdMap.empty());
+        ObjectGraph graph = new ObjectGraph(IdMap.empty(), new IdIndex<>(), new IdIndex<>(), IdMap.empty(), IdMap.empty());
         // The second pass completes the outlines that refer to later objects.
         for (int pass = 0; pass < 2; pass++) {
             for (SchemaObject object : objects) {
@@ -49,7 +51,8 @@ record ObjectGraph(
                         id,
                         before == null ? Map.of() : before.dependencies,
                         after == null ? Map.of() : after.dependencies),
-                referencesWith(id, object));
+                referencesWith(id, object),
+                altered.with(id, object instanceof TableDef table && !table.jobs().isEmpty() ? table : null));
     }
 
     private IdMap<List<ForeignKeyReference>> referencesWith(long id, @Nullable SchemaObject object) {

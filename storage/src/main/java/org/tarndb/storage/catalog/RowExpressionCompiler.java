@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -16,4 +17,15 @@ public interface RowExpressionCompiler {
      * @throws TarnException if the expression is invalid, which cannot happen once {@code CREATE INDEX} has accepted it
      */
     RowExpression compile(TableDef table, String sql);
+
+    /**
+     * Compiles an expression of a {@linkplain JobDef job}. Its result may depend only on the row and the environment.
+     *
+     * @param assignedTo the column whose type and domain the result is converted to, or null for a CHECK condition
+     * @throws TarnException FEATURE_NOT_SUPPORTED if the expression is volatile, or is a condition that reads the clock
+     */
+    default RowExpression compile(
+            TableDef table, String sql, @Nullable ColumnDef assignedTo, JobDef.Environment environment) {
+        return compile(table, sql);
+    }
 }

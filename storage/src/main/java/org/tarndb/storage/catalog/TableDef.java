@@ -36,6 +36,8 @@ public final class TableDef implements SchemaObject {
     private final List<CheckDef> checks;
     private final List<ForeignKeyDef> foreignKeys;
     private final List<Integer> droppedColumnNumbers;
+    private final List<JobDef> jobs;
+    private final long completedJobId;
     private final RowSchemas schemas;
     private final KeyCodec keyCodec;
     private final List<IndexEntries> entries;
@@ -75,8 +77,12 @@ public final class TableDef implements SchemaObject {
                 ? builder.schemas
                 : RowSchemas.initial(columns.stream().map(ColumnDef::type).toList());
         this.keyCodec = primaryKey.isEmpty() ? KeyCodec.ROW_ID : primaryKeyCodec();
-        this.entries =
-                indexes.stream().map(index -> new IndexEntries(this, index)).toList();
+        this.jobs = List.copyOf(builder.jobs);
+        this.completedJobId = builder.completedJobId;
+        List<IndexEntries> mappings = new ArrayList<>();
+        indexes.forEach(index -> mappings.add(new IndexEntries(this, index)));
+        jobs.forEach(job -> job.tasks().forEach(task -> mappings.add(new TaskEntries(this, job.conversion(), task))));
+        this.entries = List.copyOf(mappings);
     }
 
     public static Builder builder(long id, ObjectName name) {
@@ -92,6 +98,7 @@ public final class TableDef implements SchemaObject {
                 .checks(checks)
                 .foreignKeys(foreignKeys)
                 .droppedColumnNumbers(droppedColumnNumbers)
+                .jobs(jobs, completedJobId)
                 .schemas(schemas);
     }
 
@@ -144,6 +151,56 @@ public final class TableDef implements SchemaObject {
     /** Returns the indexes in creation order, including those that are being built. */
     public List<IndexDef> indexes() {
         return indexes;
+    }
+
+    /** Returns the {@link #indexes} followed by the hidden indexes of the {@link #jobs}. */
+    public List<IndexDef> storedIndexes() {
+        return jobs.isEmpty() ? indexes : entries.stream().map(IndexEntries::index).toList();
+    }
+
+    /** Returns the online changes in progress. There are several only if they are provisional, of one transaction. */
+    public List<JobDef> jobs() {
+        return jobs;
+    }
+
+    public @Nullable JobDef job(long jobId) {
+        return jobs.stream().filter(job -> job.id() == jobId).findFirst().orElse(null);
+    }
+
+    /** Returns the ID of the last job that has taken effect, or 0. */
+    public long completedJobId() {
+        return completedJobId;
+    }
+
+    /** Returns a copy with the job added, replacing any with the same ID. */
+    public TableDef withJob(JobDef job) {
+        List<JobDef> changed = with(without(jobs, old -> old.id() == job.id()), job);
+        changed.sort(Comparator.comparingLong(JobDef::id));
+        return toBuilder().jobs(changed, completedJobId).build();
+    }
+
+    /** Returns a copy without a job, and without the foreign keys and supporting indexes that exist only for it. */
+    public TableDef withoutJob(JobDef job) {
+        TableDef table = toBuilder()
+                .jobs(without(jobs, old -> old.id() == job.id()), completedJobId)
+                .build();
+        for (ForeignKeyDef key : foreignKeys) {
+            if (!key.isActive() && job.foreignKeyIds().contains(key.id())) {
+                IndexDef index = index(key.supportingIndexId());
+                table = table.withoutForeignKey(key.id());
+                table = index != null && index.isOwnedByForeignKey() ? table.withoutIndex(index.id()) : table;
+            }
+        }
+        return table;
+    }
+
+    /** Returns a copy without any job, which records that the specified one has taken effect. */
+    public TableDef afterJobs(long lastJobId) {
+        TableDef table = this;
+        for (JobDef job : jobs) {
+            table = table.withoutJob(job);
+        }
+        return table.toBuilder().jobs(List.of(), lastJobId).build();
     }
 
     /** Returns the explicitly set options, keyed by {@link TableOption} name. */
@@ -229,7 +286,7 @@ public final class TableDef implements SchemaObject {
         return keyCodec;
     }
 
-    /** Returns the row-to-entry mapping of each index, in the order of {@link #indexes()}. */
+    /** Returns the row-to-entry mapping of each index, in the order of {@link #storedIndexes()}. */
     public List<IndexEntries> entries() {
         return entries;
     }
@@ -303,6 +360,7 @@ public final class TableDef implements SchemaObject {
         return Stream.of(
                         indexes.stream().map(IndexDef::id),
                         checks.stream().map(CheckDef::id),
+                        jobs.stream().map(JobDef::id),
                         foreignKeys.stream().map(ForeignKeyDef::id))
                 .flatMap(ids -> ids)
                 .reduce(id, Math::max);
@@ -331,10 +389,11 @@ public final class TableDef implements SchemaObject {
                 || foreignKeys.stream().anyMatch(key -> key.name().equals(constraint));
     }
 
+    /** Returns one of the {@link #storedIndexes}, or null. */
     public @Nullable IndexDef index(long indexId) {
-        for (IndexDef index : indexes) {
-            if (index.id() == indexId) {
-                return index;
+        for (IndexEntries candidate : entries) {
+            if (candidate.index().id() == indexId) {
+                return candidate.index();
             }
         }
         return null;
@@ -358,6 +417,11 @@ public final class TableDef implements SchemaObject {
     }
 
     TableDef withIndex(IndexDef index) {
+        if (index(index.id()) != null && entries(index).isTask()) {
+            return toBuilder()
+                    .jobs(jobs.stream().map(job -> job.withIndex(index)).toList(), completedJobId)
+                    .build();
+        }
         List<IndexDef> changed = new ArrayList<>(indexes);
         changed.removeIf(old -> old.id() == index.id());
         changed.add(index);
@@ -450,7 +514,9 @@ public final class TableDef implements SchemaObject {
             @Stored(12) int lastColumnId,
             @Stored(13) List<Integer> columnIds,
             @Stored(14) SortedMap<Integer, byte[]> missingValues,
-            @Stored(15) List<RowSchemas.OldSchema> oldSchemas)
+            @Stored(15) List<RowSchemas.OldSchema> oldSchemas,
+            @Stored(16) List<JobDef> jobs,
+            @Stored(17) long completedJobId)
             implements Supplier<TableDef> {
         StoredTable(TableDef table) {
             this(
@@ -468,7 +534,9 @@ public final class TableDef implements SchemaObject {
                     table.lastColumnId(),
                     table.schemas.columns().stream().map(RowSchemas.Column::id).toList(),
                     new TreeMap<>(),
-                    table.schemas.oldSchemas());
+                    table.schemas.oldSchemas(),
+                    table.jobs,
+                    table.completedJobId);
             for (RowSchemas.Column column : table.schemas.columns()) {
                 Object value = column.missingValue();
                 if (value != null) {
@@ -497,6 +565,7 @@ public final class TableDef implements SchemaObject {
                     .checks(checks)
                     .foreignKeys(foreignKeys)
                     .droppedColumnNumbers(droppedColumnNumbers)
+                    .jobs(jobs, completedJobId)
                     .schemas(new RowSchemas(schemaId, lastColumnId, current, oldSchemas))
                     .build();
         }
@@ -514,6 +583,8 @@ public final class TableDef implements SchemaObject {
         private List<CheckDef> checks = List.of();
         private List<ForeignKeyDef> foreignKeys = List.of();
         private List<Integer> droppedColumnNumbers = List.of();
+        private List<JobDef> jobs = List.of();
+        private long completedJobId;
         private @Nullable RowSchemas schemas;
 
         private Builder(long id, ObjectName name) {
@@ -562,12 +633,18 @@ public final class TableDef implements SchemaObject {
             return this;
         }
 
-        /** Sets the schema history, whose current columns must match the table's. By default there is no history. */
+        private Builder jobs(List<JobDef> changed, long completedId) {
+            jobs = changed;
+            completedJobId = completedId;
+            return this;
+        }
+
         Builder droppedColumnNumbers(List<Integer> changed) {
             droppedColumnNumbers = changed;
             return this;
         }
 
+        /** Sets the schema history, whose current columns must match the table's. By default there is no history. */
         Builder schemas(RowSchemas changed) {
             schemas = changed;
             return this;

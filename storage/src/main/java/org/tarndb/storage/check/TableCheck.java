@@ -143,7 +143,7 @@ public final class TableCheck {
         if (def.isActive() && !indexVersion.isComplete()) {
             problems.add("index is active but incomplete");
         }
-        checkStructure(indexVersion.entries(), index.codec(), problems);
+        checkStructure(indexVersion.entries(), index.isTask() ? null : index.codec(), problems);
         if (areReadable(index, indexVersion.entries(), problems)) {
             // Looking up each row's entry would read a block per row, so do that only to describe a mismatch.
             try {
@@ -160,7 +160,7 @@ public final class TableCheck {
                 findDuplicates(index, indexVersion.entries(), problems);
             }
         }
-        String kind = (def.unique() ? "unique index" : "index") + (def.isActive() ? "" : ", being built");
+        String kind = index.isTask() ? "task of a job" : (def.unique() ? "unique index" : "index") + (def.isActive() ? "" : ", being built");
         return problems.result(def.name(), indexVersion.entries().size(), kind);
     }
 
@@ -208,7 +208,7 @@ public final class TableCheck {
     private boolean isReadable(IndexEntries index, byte[] entry) {
         try {
             byte[] rowKey = index.rowKey(entry);
-            return table.keyCodec().length(rowKey) == rowKey.length;
+            return !index.endsWithRowKey() || table.keyCodec().length(rowKey) == rowKey.length;
         } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
             return false; // The entry is truncated.
         }
@@ -250,7 +250,7 @@ public final class TableCheck {
 
     private void findOrphanEntries(IndexEntries index, IndexVersion indexVersion, Problems problems) {
         Cursor<byte[]> entries = indexVersion.entries().cursor(KeyRange.all());
-        while (entries.next()) {
+        while (index.endsWithRowKey() && entries.next()) {
             cancellation.throwIfCancelled();
             byte[] rowKey = index.rowKey(entries);
             byte[] row = version.rows().get(rowKey);

@@ -97,8 +97,8 @@ public final class Checkpoint {
         for (TableDef table : version.catalog().tables()) {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
             StoreCodec.write(out.putVarint(table.id()), data.rows());
-            out.putVarint(table.indexes().size());
-            for (IndexDef definition : table.indexes()) {
+            out.putVarint(table.storedIndexes().size());
+            for (IndexDef definition : table.storedIndexes()) {
                 IndexVersion index = Objects.requireNonNull(data.index(definition.id()));
                 StoreCodec.write(out.putVarint(index.indexId()), index.entries());
                 out.putBoolean(index.isComplete())

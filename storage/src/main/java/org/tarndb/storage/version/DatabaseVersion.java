@@ -237,7 +237,7 @@ public final class DatabaseVersion {
     public DatabaseVersion withBuildsRestarted() {
         DatabaseVersion version = this;
         for (TableDef table : catalog().tables()) {
-            for (IndexDef index : table.indexes()) {
+            for (IndexDef index : table.storedIndexes()) {
                 TableVersion data = version.table(table.id());
                 if (data != null && !index.isActive()) {
                     version = version.withTable(table.id(), data.withIndex(IndexVersion.startBuild(index.id())));

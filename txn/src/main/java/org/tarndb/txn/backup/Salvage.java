@@ -148,7 +148,7 @@ public final class Salvage {
             List<KeyRange> lost = new ArrayList<>();
             TableVersion data =
                     TableVersion.empty().withRows(stores.diskSpace(null).salvage(stored, lost::add));
-            for (IndexDef index : table.indexes()) {
+            for (IndexDef index : table.storedIndexes()) {
                 data = data.withIndex(IndexVersion.startBuild(index.id()));
             }
             merge(lost).forEach(keys -> ranges.add(new LostRange(table.id(), keys, describe(table, keys))));

@@ -72,7 +72,7 @@ public final class StateTransfer implements AutoCloseable {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
             boolean temporary = table.name().isTemporary();
             stores.add(temporary ? SortedStore.empty() : data.rows());
-            for (IndexDef index : table.indexes()) {
+            for (IndexDef index : table.storedIndexes()) {
                 IndexVersion entries = Objects.requireNonNull(data.index(index.id()));
                 writer.putBoolean(entries.isComplete());
                 if (entries.isComplete()) {
@@ -140,7 +140,7 @@ public final class StateTransfer implements AutoCloseable {
 
         private TableVersion readTable(TableDef table, ByteReader header) {
             TableVersion data = TableVersion.empty().withRows(readStore(stores.space(table)));
-            for (IndexDef index : table.indexes()) {
+            for (IndexDef index : table.storedIndexes()) {
                 data = data.withIndex(
                         header.getBoolean()
                                 ? new IndexVersion(

@@ -452,7 +452,7 @@ public final class RunningStatement {
         DatabaseVersion confirmed = confirmed();
         for (TableDef table : catalog().tables()) {
             TableVersion stored = confirmed.table(table.id());
-            for (IndexDef index : table.indexes()) {
+            for (IndexDef index : table.storedIndexes()) {
                 IndexVersion entries = stored == null ? null : stored.index(index.id());
                 if (entries != null && !entries.isComplete() && index.isActive() && needed.test(table, index)) {
                     return index;

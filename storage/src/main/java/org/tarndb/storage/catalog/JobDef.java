@@ -1,0 +1,116 @@
+package org.tarndb.storage.catalog;
+
+import java.time.ZoneId;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.format.Stored;
+
+/**
+ * An online change of a table that has not taken effect yet. See docs/internals/online-jobs.md.
+ *
+ * @param id an object ID, which is higher than those of the tasks and of the objects that the change creates
+ * @param tasks the hidden indexes of the table, in the order in which they are built
+ * @param foreignKeyIds the table's foreign keys to validate. Those that are not active exist only for this job.
+ * @param stores the IDs of the tasks whose entries the cut-over adopts, by ID of the table or of a target index. They
+ *     include the tasks of earlier jobs of the same transaction.
+ * @param options the job's settings, keyed like {@link IndexDef#options}
+ * @param completion null for a provisional job, which takes effect only if its transaction commits
+ */
+public record JobDef(
+        @Stored(1) long id,
+        @Stored(2) RowConversion conversion,
+        @Stored(3) List<Task> tasks,
+        @Stored(4) List<Long> foreignKeyIds,
+        @Stored(5) SortedMap<Long, Long> stores,
+        @Stored(6) SortedMap<String, String> options,
+        @Stored(value = 7, nullable = true) @Nullable Completion completion) {
+    public JobDef {
+        tasks = List.copyOf(tasks);
+        foreignKeyIds = List.copyOf(foreignKeyIds);
+        stores = Collections.unmodifiableSortedMap(new TreeMap<>(stores));
+        options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
+    }
+
+    /**
+     * A store that is derived from the table's rows and maintained like an index.
+     *
+     * @param index the hidden index, whose shape refers to the columns of the job's target
+     * @param rekeyed whether the entries end with the target's row key instead of the current one. Earlier tasks must
+     *     have proven these keys unique.
+     */
+    public record Task(
+            @Stored(1) IndexDef index,
+            @Stored(2) Kind kind,
+            @Stored(3) boolean rekeyed) {
+        /** What a task derives from each row. */
+        public enum Kind {
+            /** Nothing, or an error if the row violates a constraint of the target. */
+            CHECK,
+            /** The converted row, which is also checked. */
+            COPY,
+            /** An index entry of the converted row. */
+            INDEX
+        }
+    }
+
+    /**
+     * What the expressions of a job depend on apart from the row, so that every node and recovery gets the same result.
+     *
+     * @param objects the definitions of the types that the expressions can use
+     */
+    public record Environment(
+            @Stored(1) String zoneId,
+            @Stored(2) long nowMicros,
+            @Stored(3) List<SchemaObject> objects) {
+        public Environment {
+            objects = List.copyOf(objects);
+        }
+
+        public ZoneId zone() {
+            return ZoneId.of(zoneId);
+        }
+    }
+
+    /**
+     * The cut-over of a job that has outlived its transaction.
+     *
+     * @param changes the encoded catalog changes
+     * @param lockedIds the tables, views and sequences that the cut-over locks
+     * @param usedIds the other objects that must not change until the cut-over
+     * @param names the names that must stay unused until the cut-over
+     */
+    @SuppressWarnings("ArrayRecordComponent") // The array is shared by all versions of a job.
+    public record Completion(
+            @Stored(1) byte[] changes,
+            @Stored(2) List<Long> lockedIds,
+            @Stored(3) List<Long> usedIds,
+            @Stored(4) List<ObjectName> names) {}
+
+    /** Returns the table's definition after the cut-over. */
+    public TableDef target() {
+        return conversion.target();
+    }
+
+    public boolean isProvisional() {
+        return completion == null;
+    }
+
+    public JobDef withOptions(SortedMap<String, String> changed) {
+        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, changed, completion);
+    }
+
+    public JobDef withCompletion(Completion changed) {
+        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, options, changed);
+    }
+
+    /** Returns a copy in which the task with the ID of an index, if there is one, has that definition. */
+    JobDef withIndex(IndexDef index) {
+        List<Task> changed = tasks.stream()
+                .map(task -> task.index.id() == index.id() ? new Task(index, task.kind, task.rekeyed) : task)
+                .toList();
+        return new JobDef(id, conversion, changed, foreignKeyIds, stores, options, completion);
+    }
+}

@@ -1,0 +1,230 @@
+package org.tarndb.storage.catalog;
+
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.format.StoredAs;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The deterministic mapping from a table's rows to the rows of a job's target. Errors of SQLSTATE classes 22 and 23
+ * concern the row, and do not name its key. Thread-safe.
+ */
+@StoredAs(RowConversion.StoredConversion.class)
+public final class RowConversion {
+    /**
+     * One rewrite of all rows. Changes that only affect the catalog need no step, because a later definition can read
+     * the rows of an earlier one.
+     *
+     * @param ordinal the column that gets a new value or type, or {@link #NO_COLUMN} if the primary key changes
+     * @param using the new value as an expression over the row before this step, or null to convert the stored value
+     */
+    public record Step(
+            @Stored(1) TableDef before,
+            @Stored(2) TableDef after,
+            @Stored(3) int ordinal,
+            @Stored(value = 4, nullable = true) @Nullable String using,
+            @Stored(5) JobDef.Environment environment) {
+        public static final int NO_COLUMN = -1;
+
+        /** Returns whether the step can change the key under which a row is stored. */
+        public boolean changesRowKey() {
+            return ordinal == NO_COLUMN || after.primaryKey().contains(ordinal);
+        }
+
+        /** Returns whether the step rewrites the column with a {@linkplain TableDef#columnNumber number}. */
+        public boolean rewrites(int columnNumber) {
+            return ordinal != NO_COLUMN && after.columnNumber(ordinal) == columnNumber;
+        }
+
+        /** Returns whether each converted value equals the old one, so that foreign keys on the column still hold. */
+        public boolean preservesValues() {
+            return ordinal == NO_COLUMN
+                    || (using == null
+                            && RowConversion.preservesValues(
+                                    before.columns().get(ordinal).type(),
+                                    after.columns().get(ordinal).type()));
+        }
+
+        /**
+         * Returns the function that converts a row.
+         *
+         * @param value computes the column's new value, or null to use the stored value
+         * @param valueType the type of that function's result
+         */
+        public UnaryOperator<byte[]> converter(
+                @Nullable Function<byte[], @Nullable Object> value, @Nullable SqlType valueType) {
+            ZoneId zone = environment.zone();
+            ColumnDef column = ordinal == NO_COLUMN ? null : after.columns().get(ordinal);
+            String label = column == null ? "" : after.name() + "." + column.name();
+            return row -> {
+                @Nullable Object[] values = before.layout().decode(row);
+                if (column != null) {
+                    values[ordinal] = Casts.assign(
+                            value == null ? values[ordinal] : value.apply(row),
+                            valueType == null ? before.columns().get(ordinal).type() : valueType,
+                            column.type(),
+                            label,
+                            zone);
+                }
+                for (int i = 0; i < values.length; i++) {
+                    if (values[i] == null && !after.columns().get(i).nullable()) {
+                        throw nullValueError(after, i);
+                    }
+                }
+                return after.layout().encode(values);
+            };
+        }
+
+        private UnaryOperator<byte[]> compile() {
+            if (using == null) {
+                return converter(null, null);
+            }
+            RowExpression value =
+                    ComputedKey.compiler().compile(before, using, after.columns().get(ordinal), environment);
+            return converter(row -> value.evaluate(before.layout(), row), value.type());
+        }
+    }
+
+    record StoredConversion(
+            @Stored(1) List<Step> steps,
+            @Stored(2) TableDef target,
+            @Stored(3) List<CheckDef> checks,
+            @Stored(4) JobDef.Environment environment)
+            implements Supplier<RowConversion> {
+        StoredConversion(RowConversion conversion) {
+            this(conversion.steps, conversion.target, conversion.checks, conversion.environment);
+        }
+
+        @Override
+        public RowConversion get() {
+            return new RowConversion(steps, target, checks, environment);
+        }
+    }
+
+    private record Compiled(List<UnaryOperator<byte[]>> steps, List<RowExpression> checks) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
+    private record Converted(byte[] row, byte[] result) {}
+
+    private final List<Step> steps;
+    private final TableDef target;
+    private final List<CheckDef> checks;
+    private final JobDef.Environment environment;
+
+    /** Compiled lazily, so that a catalog can be loaded without an expression compiler. */
+    private volatile @Nullable Compiled compiled;
+
+    // Each task converts both versions of an updated row. A race only causes a miss.
+    private @Nullable Converted newest;
+    private @Nullable Converted older;
+
+    /** @param checks the constraints of the target that rows are not known to satisfy */
+    public RowConversion(List<Step> steps, TableDef target, List<CheckDef> checks, JobDef.Environment environment) {
+        this.steps = List.copyOf(steps);
+        this.target = target;
+        this.checks = List.copyOf(checks);
+        this.environment = environment;
+    }
+
+    /** Returns whether a cast between two types either fails or returns an equal value. */
+    public static boolean preservesValues(SqlType from, SqlType to) {
+        return Casts.isIdentity(from, to) || (from.kind().isInteger() && to.kind().isInteger());
+    }
+
+    public List<Step> steps() {
+        return steps;
+    }
+
+    public TableDef target() {
+        return target;
+    }
+
+    /** Compiles the expressions now. Throws FEATURE_NOT_SUPPORTED if the result for a row could vary. */
+    public void compile() {
+        compiled();
+    }
+
+    private Compiled compiled() {
+        Compiled result = compiled;
+        if (result == null) {
+            List<RowExpression> conditions = new ArrayList<>();
+            for (CheckDef check : checks) {
+                conditions.add(ComputedKey.compiler().compile(target, check.sql(), null, environment));
+            }
+            result = new Compiled(steps.stream().map(Step::compile).toList(), conditions);
+            compiled = result;
+        }
+        return result;
+    }
+
+    /** Returns a row that the target's layout can read. */
+    byte[] convert(byte[] row) {
+        if (steps.isEmpty()) {
+            return row;
+        }
+        Converted first = newest;
+        Converted second = older;
+        if (first != null && first.row == row) {
+            return first.result;
+        }
+        if (second != null && second.row == row) {
+            return second.result;
+        }
+        byte[] result = row;
+        for (UnaryOperator<byte[]> step : compiled().steps) {
+            result = step.apply(result);
+        }
+        older = first;
+        newest = new Converted(row, result);
+        return result;
+    }
+
+    /** Checks a converted row against the target's NOT NULL and CHECK constraints. */
+    void check(byte[] row) {
+        for (int i = 0; i < target.columns().size(); i++) {
+            if (!target.columns().get(i).nullable() && target.layout().isNull(row, i)) {
+                throw nullValueError(target, i);
+            }
+        }
+        List<RowExpression> conditions = compiled().checks;
+        for (int i = 0; i < conditions.size(); i++) {
+            if (Boolean.FALSE.equals(conditions.get(i).evaluate(target.layout(), row))) {
+                String name = checks.get(i).name();
+                throw new TarnException(
+                                ErrorCode.CHECK_VIOLATION,
+                                "a row of " + target.describe() + " violates check constraint \"" + name + "\"")
+                        .withSubject(target.name().constraintSubject(name));
+            }
+        }
+    }
+
+    public static TarnException nullValueError(TableDef table, int ordinal) {
+        String column = table.columns().get(ordinal).name();
+        return new TarnException(
+                        ErrorCode.NOT_NULL_VIOLATION,
+                        "column \"" + column + "\" of " + table.describe() + " contains null values")
+                .withSubject(new TarnException.Subject(
+                        table.name().schema(), table.name().name(), column, null));
+    }
+
+    /** Returns whether an error was caused by the values of a row. */
+    public static boolean isRowError(TarnException error) {
+        String state = error.code().sqlState();
+        return state.startsWith("22") || state.startsWith("23");
+    }
+
+    /** Returns an error that also names the row that caused it. */
+    public static TarnException inRow(TarnException error, TableDef table, byte[] rowKey) {
+        String row = "The failing row is " + table.describeKey(rowKey) + " of " + table.describe() + ".";
+        return error.withDetail(error.detail() == null ? row : error.detail() + " " + row);
+    }
+}
