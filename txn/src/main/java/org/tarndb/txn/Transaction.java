@@ -272,7 +272,7 @@ public final class Transaction {
                 }
                 throw e;
             } catch (StatementRestart e) {
-                if (before.hasRunNestedStatement() && state.sideEffects() != sideEffects) {
+                if (state.sideEffects() != sideEffects) {
                     throw new TarnException(
                                     ErrorCode.OBJECT_IN_USE,
                                     "could not complete the statement due to a concurrent change")

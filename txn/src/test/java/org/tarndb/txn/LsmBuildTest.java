@@ -23,10 +23,10 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobStatus;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.ManualBuild;
 
 /** Tests the durability and the memory use of index builds on tables with runs. */
@@ -243,11 +243,7 @@ class LsmBuildTest {
         load();
         db.close();
         db = TestDatabase.onFiles(
-                1,
-                files.kill(),
-                DatabaseOptions.defaults(),
-                JobOptions.DEFAULT,
-                name -> name.startsWith("tarn-build"));
+                1, files.kill(), DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> name.startsWith("tarn-build"));
         Job build = db.startBuild("I", false);
         db.run("limit", () -> build.alter(settings -> settings.withMaxRowsPerSecond(1_200), Cancellation.never()));
         runBuild();

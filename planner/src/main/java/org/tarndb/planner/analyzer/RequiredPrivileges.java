@@ -33,7 +33,7 @@ public record RequiredPrivileges(List<Requirement> requirements) {
         }
     }
 
-    /** Returns the tables and views that the plan names, except those that it reads from another version's catalog. */
+    /** Returns the tables and views of a catalog that the plan names. AS OF can name others. */
     public List<SchemaObject> relationsIn(Catalog catalog) {
         return requirements.stream()
                 .map(Requirement::object)

@@ -81,10 +81,7 @@ record StatementPlanner(
     }
 
     StatementPlan createTableAs(CreateTableAs node) {
-        StatementPlan source = plan(node.query());
-        if (source instanceof LockingPlan) {
-            throw StatementErrors.unsupported("a locking clause in CREATE TABLE AS", node.query());
-        }
+        StatementPlan source = requirePlain(plan(node.query()), node);
         QueryPlanners planners = session.engine().planners();
         SearchPath path = parsed.path();
         List<@Nullable SqlType> types = parsed.parameterTypes();
@@ -94,7 +91,14 @@ record StatementPlanner(
                     QueryPlanners.planQuery(node.query(), planners.create(path, scope.view(), types, running, needed));
             needed.result().check(running.session().services().authorizer());
             needed.result().relationsIn(scope.view().catalog()).forEach(relation -> scope.lockSource(relation, path));
-            return (QueryPlan) plan;
+            return (QueryPlan) requirePlain(plan, node); // A view may have been replaced.
         });
+    }
+
+    private static StatementPlan requirePlain(StatementPlan source, CreateTableAs node) {
+        if (source instanceof LockingPlan) {
+            throw StatementErrors.unsupported("a locking clause in CREATE TABLE AS", node.query());
+        }
+        return source;
     }
 }

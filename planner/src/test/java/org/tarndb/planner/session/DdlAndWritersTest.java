@@ -12,7 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.DatabaseOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /** Tests the locking rules in which Tarn differs from PostgreSQL. {@link ScheduleScriptTest} covers the others. */
 class DdlAndWritersTest {
@@ -155,6 +159,59 @@ class DdlAndWritersTest {
         migration.run("DROP TABLE u");
         migration.run("CREATE TABLE u AS SELECT 2 AS n");
         first.fails(ErrorCode.SCHEMA_CHANGED, "INSERT INTO t (n) TABLE u");
+    }
+
+    @Test
+    void ddlDoesNotRepeatItsSideEffects() {
+        migration.run("CREATE TABLE u AS SELECT 1 AS n");
+        migration.run("BEGIN");
+        migration.run("ALTER TABLE t ADD m int");
+        Call<String> alter = first.startBlocked("ALTER TABLE u ADD c int DEFAULT nextval('t_id_seq') REFERENCES t");
+        migration.run("INSERT INTO t (id) VALUES (1), (2)");
+        migration.run("COMMIT");
+        db.scheduler.runUntilIdle();
+        ScheduledDatabase.failure(ErrorCode.OBJECT_IN_USE, alter);
+        assertEquals("[[2]]", migration.run("SELECT nextval('t_id_seq')"));
+    }
+
+    @Test
+    void createTableAsRejectsViewThatWasReplacedWithLockingQuery() {
+        migration.run("CREATE VIEW v AS TABLE t");
+        migration.run("BEGIN");
+        migration.run("CREATE OR REPLACE VIEW v AS SELECT * FROM t FOR UPDATE");
+        Call<String> create = first.startBlocked("CREATE TABLE u AS TABLE v");
+        migration.run("COMMIT");
+        db.scheduler.runUntilIdle();
+        ScheduledDatabase.failure(ErrorCode.FEATURE_NOT_SUPPORTED, create);
+    }
+
+    /** The lock of a foreign key check covers that of a later read, which therefore does not wait again. */
+    @Test
+    void writeSeesUnconfirmedTruncationAfterForeignKeyCheck() {
+        ControlledJournal journal = new ControlledJournal();
+        journal.setAutomatic(true);
+        try (InMemoryDatabase slow = new InMemoryDatabase(
+                Database.withJournal(
+                        "slow",
+                        InMemoryDatabase.env(db.scheduler),
+                        DatabaseOptions.defaults(),
+                        JobOptions.DEFAULT,
+                        journal),
+                SqlEngine.PlanningPath.SIMPLE_FIRST)) {
+            Client writer = slow.connect();
+            writer.run("CREATE TABLE parent (id int PRIMARY KEY)");
+            writer.run("CREATE TABLE child (id int REFERENCES parent)");
+            writer.run("INSERT INTO parent VALUES (1), (2)");
+            writer.run("INSERT INTO child VALUES (1)");
+            journal.setAutomatic(false);
+            db.scheduler.actor("truncate").call(() -> slow.connect().outcome("TRUNCATE child"));
+            writer.run("BEGIN");
+            writer.run("DELETE FROM parent WHERE id = 2");
+            assertEquals("0", writer.outcome("INSERT INTO parent SELECT id + 10 FROM child"));
+            journal.pendingCsns().forEach(journal::acknowledge);
+            journal.setAutomatic(true);
+            db.scheduler.runUntilIdle();
+        }
     }
 
     @Test

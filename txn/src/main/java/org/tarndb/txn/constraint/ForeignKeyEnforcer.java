@@ -156,8 +156,8 @@ public final class ForeignKeyEnforcer {
     /** Excludes DDL on both tables, and returns the mapping for their newest definitions, or null if it was dropped. */
     private @Nullable ForeignKeyMapping lockTables(ForeignKeyMapping mapping) {
         return lockedMappings.computeIfAbsent(mapping.key().id(), id -> {
-            statement.lock(LockKey.table(mapping.referencing().id()), LockMode.ROW_SHARE);
-            statement.lock(LockKey.table(mapping.referenced().id()), LockMode.ROW_SHARE);
+            statement.lockBeforeReading(mapping.referencing().id(), LockMode.ROW_SHARE);
+            statement.lockBeforeReading(mapping.referenced().id(), LockMode.ROW_SHARE);
             Catalog catalog = statement.catalog();
             if (catalog.table(mapping.referencing().id()) == mapping.referencing()
                     && catalog.table(mapping.referenced().id()) == mapping.referenced()) {

@@ -3,6 +3,7 @@ package org.tarndb.txn.constraint;
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
@@ -174,36 +175,17 @@ final class ReferenceChecks {
             if (!restrict && exists(mapping, referencedKey, tip)) {
                 return; // Another row now has the key.
             }
-            if (own != null) {
-                throw mapping.stillReferencedError(referencedKey, own, restrict);
+            // Another transaction may be deleting the referencing row, so wait for it once.
+            FoundRow found = Objects.requireNonNullElse(own, other);
+            if (own == null && !isConfirmed(rows, found)) {
+                statement.awaitConfirmed(tip);
+                waitedFor = found.key();
+            } else if (own == null && !Arrays.equals(waitedFor, found.key())) {
+                waitedFor = lockRow(rows, found.key());
+            } else {
+                throw mapping.stillReferencedError(referencedKey, found, restrict);
             }
-            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, other, tip, waitedFor, restrict);
         }
-    }
-
-    /**
-     * Waits for any transaction that is deleting the referencing row, and returns the row's key. Reports a violation if
-     * the row is confirmed and has already been waited for.
-     */
-    private byte[] awaitReferencingRow(
-            RowLookup rows,
-            ForeignKeyMapping mapping,
-            byte[] referencedKey,
-            @Nullable FoundRow referencingRow,
-            DatabaseVersion tip,
-            byte @Nullable [] waitedFor,
-            boolean restrict) {
-        if (referencingRow == null) {
-            throw TarnException.internal("expected a referencing row");
-        }
-        if (!isConfirmed(rows, referencingRow)) {
-            statement.awaitConfirmed(tip);
-            return referencingRow.key();
-        }
-        if (Arrays.equals(waitedFor, referencingRow.key())) {
-            throw mapping.stillReferencedError(referencedKey, referencingRow, restrict);
-        }
-        return lockRow(rows, referencingRow.key());
     }
 
     private boolean exists(ForeignKeyMapping mapping, byte[] referencedKey, DatabaseVersion tip) {

@@ -113,7 +113,7 @@ final class ReferentialActions {
         }
         ForeignKeyDef key = removal.mapping.key();
         long tableId = removal.mapping.referencing().id();
-        statement.lockForWriting(tableId);
+        statement.lockBeforeReading(tableId, LockMode.ROW_EXCLUSIVE);
         TableDef table = statement.catalog().table(tableId);
         if (table == null || table.foreignKey(key.id()) == null) {
             return; // Dropped concurrently.

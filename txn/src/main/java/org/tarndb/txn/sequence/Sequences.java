@@ -327,18 +327,14 @@ public final class Sequences {
                             + " (" + (ascending ? options.max() : options.min()) + ")");
         }
 
+        /** Starts a commit that sets the position. The caller must hold the lock. */
         PendingCommit moveTo(SequencePosition next) {
-            lock.lock();
-            try {
-                PendingCommit commit = commit(next);
-                target = next;
-                remaining = 0;
-                reservation = commit;
-                blockSize = MIN_BLOCK_SIZE;
-                return commit;
-            } finally {
-                lock.unlock();
-            }
+            PendingCommit commit = commit(next);
+            target = next;
+            remaining = 0;
+            reservation = commit;
+            blockSize = MIN_BLOCK_SIZE;
+            return commit;
         }
 
         void releaseBlock() {

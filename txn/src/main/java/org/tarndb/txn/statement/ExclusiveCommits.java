@@ -8,7 +8,7 @@ import org.tarndb.txn.commit.CommitPipeline;
 
 /**
  * The recent commits of transactions that excluded the writers of a table. A statement chooses its read version before
- * it locks its target tables, and uses this class to find out whether that version is too old (rule S3). Thread-safe.
+ * it locks its tables, and uses this class to find out whether that version is too old (rule S3). Thread-safe.
  */
 public final class ExclusiveCommits {
     private final CommitPipeline pipeline;

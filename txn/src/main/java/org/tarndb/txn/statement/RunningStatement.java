@@ -58,8 +58,8 @@ public final class RunningStatement {
     private @Nullable TableDef unchangedTable;
 
     private @Nullable Catalog unchangedIn;
-    /** The transaction's number of locks after the statement locked its targets, or -1 if they were already locked. */
-    private int lockCountOfTargets = -1;
+    /** The transaction's number of locks after the statement locked its tables, or -1 if it acquired none. */
+    private int lockCountAfterTables = -1;
 
     public RunningStatement(TransactionState transaction, DatabaseVersion readVersion, Cancellation cancellation) {
         this.transaction = transaction;
@@ -127,7 +127,7 @@ public final class RunningStatement {
                 return current;
             }
         }
-        boolean isCurrent = lockForWriting(planned.id());
+        boolean isCurrent = lockBeforeReading(planned.id(), LockMode.ROW_EXCLUSIVE);
         Catalog catalog = catalog();
         TableDef current =
                 catalog.table(planned.id()) == planned ? planned : requireUnaltered(planned); // Invariant I10
@@ -167,11 +167,6 @@ public final class RunningStatement {
         return true;
     }
 
-    /** Locks a table for row changes. Returns false if the read version lacks a commit that excluded its writers. */
-    public boolean lockForWriting(long tableId) {
-        return lockBeforeReading(tableId, LockMode.ROW_EXCLUSIVE);
-    }
-
     /** Locks a table or view that the statement only reads. Restarts or fails like {@link #lockForWriting(TableDef)}. */
     public void lockForReading(SchemaObject planned) {
         boolean isCurrent = lockBeforeReading(planned.id(), LockMode.ACCESS_SHARE);
@@ -186,10 +181,14 @@ public final class RunningStatement {
         }
     }
 
-    private boolean lockBeforeReading(long tableId, LockMode mode) {
+    /**
+     * Locks a table, and ensures that later statements see the commits that excluded its writers. Returns false if this
+     * statement's read version may predate such a commit.
+     */
+    public boolean lockBeforeReading(long tableId, LockMode mode) {
         int lockCount = transaction.owner().heldCount();
         lock(LockKey.table(tableId), mode);
-        lockCountOfTargets =
+        lockCountAfterTables =
                 transaction.hasStatementLocks() ? transaction.owner().heldCount() : -1;
         if (transaction.owner().heldCount() == lockCount) {
             return true;
@@ -308,7 +307,7 @@ public final class RunningStatement {
      */
     public boolean lockRow(TableDef table, LockKey row, LockMode mode, LockWait wait) {
         if (wait.rule() != LockWait.Rule.DEFAULT
-                || transaction.owner().heldCount() != lockCountOfTargets
+                || transaction.owner().heldCount() != lockCountAfterTables
                 || !canRestartCheaply()) {
             return lockKey(table, row, mode, wait);
         }

@@ -54,7 +54,7 @@ public final class StatementFrame extends TransactionState.Mark {
         tablesInUse = tables;
     }
 
-    public boolean hasRunNestedStatement() {
+    boolean hasRunNestedStatement() {
         return tablesInUse != null;
     }
 

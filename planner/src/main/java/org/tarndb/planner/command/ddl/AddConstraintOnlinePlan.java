@@ -14,8 +14,8 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
 
 /**
  * The plan for {@code ALTER TABLE ... ADD CONSTRAINT ... ONLINE}. The constraint is built and validated in the
@@ -27,8 +27,7 @@ final class AddConstraintOnlinePlan implements CommandPlan {
     private final boolean nowait;
     private final JobSettings settings;
 
-    private AddConstraintOnlinePlan(
-            AlterTable node, TableConstraint constraint, boolean nowait, JobSettings settings) {
+    private AddConstraintOnlinePlan(AlterTable node, TableConstraint constraint, boolean nowait, JobSettings settings) {
         this.node = node;
         this.constraint = constraint;
         this.nowait = nowait;

@@ -14,8 +14,8 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
 
 /**
  * The plan for REINDEX, which rebuilds one index or all secondary indexes of a table.
@@ -40,8 +40,7 @@ public final class ReindexPlan implements CommandPlan {
     /** Creates the plan and validates the build options. */
     public static ReindexPlan of(Reindex node) {
         OnlineClause online = node.online();
-        JobSettings settings =
-                online == null ? JobSettings.DEFAULT : IndexOptions.ofNewIndex(online.options(), true);
+        JobSettings settings = online == null ? JobSettings.DEFAULT : IndexOptions.ofNewIndex(online.options(), true);
         return new ReindexPlan(node, settings);
     }
 

@@ -58,12 +58,12 @@ public interface SessionControl {
     boolean hasChanges();
 
     /**
-     * Acquires all or none of the locks, in order, until the transaction ends. Later statements see the changes of all earlier
-     * holders. Throws NO_ACTIVE_TRANSACTION in auto-commit mode.
+     * Locks a table or view until the transaction ends. Later statements see the changes of all earlier holders. Throws
+     * NO_ACTIVE_TRANSACTION in auto-commit mode.
      */
     void lock(long tableId, LockMode mode, boolean nowait);
 
-    /** Returns the statement's plan for the version that a scope reads, after locking the plan's target tables. */
+    /** Returns the statement's plan for the version that a scope reads, after locking the plan's tables and views. */
     StatementPlan lockedPlan(StatementScope scope);
 
     SearchPath searchPath();
