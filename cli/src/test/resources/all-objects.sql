@@ -49,6 +49,10 @@ INSERT INTO one_column VALUES (''), ('\.'), (NULL);
 CREATE TABLE altered (id int PRIMARY KEY, lit boolean DEFAULT 'f', twice int GENERATED ALWAYS AS (id * 2) VIRTUAL);
 ALTER TABLE altered ALTER lit TYPE text, ADD CHECK (id > 0) NOT VALID,
     ADD FOREIGN KEY (id) REFERENCES altered NOT VALID;
+CREATE TABLE violated (id int PRIMARY KEY, parent int, a int CONSTRAINT named NOT NULL, b int);
+INSERT INTO violated VALUES (-1, 5, 0, NULL);
+ALTER TABLE violated ADD CHECK (id > 0) NOT VALID, ADD NOT NULL b NOT VALID,
+    ADD FOREIGN KEY (parent) REFERENCES violated DEFERRABLE INITIALLY DEFERRED NOT VALID;
 INSERT INTO altered VALUES (1);
 
 CREATE VIEW a_view AS SELECT 1::bigint AS n;

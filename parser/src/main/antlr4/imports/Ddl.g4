@@ -121,6 +121,7 @@ constraintBody
     | UNIQUE nullsDistinct? identifierList deferrability?
     | CHECK LPAREN expression RPAREN
     | FOREIGN KEY identifierList references
+    | NOT NULL_ identifier
     ;
 
 nullsDistinct

@@ -76,6 +76,10 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
             throw builders.source.error(context, "conflicting NULL/NOT NULL declarations", null);
         }
         nullability = declared;
+        if (declared == Nullability.NOT_NULL && context.identifier() != null) {
+            constraints.add(new TableConstraint.NotNull(
+                    builders.names.identifier(context.identifier()), name, builders.source.position(context)));
+        }
         return null;
     }
 

@@ -36,6 +36,9 @@ final class ConstraintBuilder {
             throw builders.source.unsupported(context, "NOT VALID on a primary key or unique constraint");
         }
         requireImmediate(body.deferrability());
+        if (body.identifier() != null) {
+            return new TableConstraint.NotNull(name, builders.names.identifier(body.identifier()), position);
+        }
         if (body.PRIMARY() != null) {
             return new TableConstraint.PrimaryKey(name, columns, position);
         }

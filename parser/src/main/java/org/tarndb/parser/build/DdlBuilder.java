@@ -155,17 +155,10 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitCreateDomain(TarnParser.CreateDomainContext context) {
-        Identifier notNullName = null;
-        for (TarnParser.ColumnOptionContext option : context.columnOption()) {
-            if (option instanceof TarnParser.NullOptionContext notNull && notNull.NOT() != null) {
-                notNullName = builders.names.optional(notNull.identifier());
-            }
-        }
         Identifier value = new Identifier("value", false, source.position(context));
         return new CreateDomain(
                 name(context.qualifiedName()),
                 ColumnBuilder.column(builders, value, context.typeName(), context.columnOption(), context),
-                notNullName,
                 source.position(context));
     }
 

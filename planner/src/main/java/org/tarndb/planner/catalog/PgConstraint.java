@@ -41,7 +41,7 @@ public record PgConstraint(
     /** Returns {@code pg_constraint.contype}. */
     public char type() {
         if (index == null) {
-            return Objects.requireNonNull(check).condition().equals(DomainDef.NOT_NULL) ? 'n' : 'c';
+            return Objects.requireNonNull(check).notNull() || check.condition().equals(DomainDef.NOT_NULL) ? 'n' : 'c';
         }
         if (foreignKey != null) {
             return 'f';
@@ -80,7 +80,10 @@ public record PgConstraint(
             return ofDomain(Objects.requireNonNull(check), pretty);
         }
         if (index == null) {
-            return "CHECK (" + PgExpressions.print(Objects.requireNonNull(check).sql(), pretty) + ")";
+            String list = PgRelation.columnList(table, columns());
+            return Objects.requireNonNull(check).notNull()
+                    ? "NOT NULL " + list.substring(1, list.length() - 1)
+                    : "CHECK (" + PgExpressions.print(check.sql(), pretty) + ")";
         }
         String columns = PgRelation.columnList(table, columns());
         if (foreignKey == null) {

@@ -37,7 +37,7 @@ public record PgRelation(
     private static final Pattern CALL = Pattern.compile("(\\w+)\\([^()]*\\)");
 
     static PgRelation of(SchemaObject object) {
-        return new PgRelation(TypeOids.ofObject(object.id()), object.name(), object.columns(), object, null);
+        return new PgRelation(TypeOids.ofObject(object.id()), object.name(), object.declaredColumns(), object, null);
     }
 
     static PgRelation of(TableDef table, IndexDef index) {

@@ -54,7 +54,9 @@ public final class CommandPlanner {
                 rows.add(new @Nullable Object[] {result.status(), result.object(), result.entries(), result.detail()});
             }
             for (CheckDef check : table.checks()) {
-                rows.add(verifyCheckConstraint(version, table, check, session.context()));
+                if (check.validated() && !check.notNull()) {
+                    rows.add(verifyCheckConstraint(version, table, check, session.context()));
+                }
             }
             return new ListRows(CHECK_TABLE_COLUMNS, rows);
         });

@@ -1,5 +1,6 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.planner.exec.modify.RowAssembler;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class TableChecks {
     private TableChecks(TableDef table) {
         SqlParser parser = new SqlParser();
         for (CheckDef check : table.checks()) {
-            checks.add(new Check(check, CheckCondition.compile(parser.parseExpression(check.sql()), table)));
+            checks.add(check.notNull() ? 0 : checks.size(), new Check(check, CheckCondition.compile(parser.parseExpression(check.sql()), table)));
         }
     }
 
@@ -36,6 +37,10 @@ public final class TableChecks {
     }
 
     private static TarnException violation(TableDef table, Check check, byte[] key, byte[] row) {
+        if (check.def.notNull()) {
+            return RowAssembler.notNullError(table, check.def.column(table))
+                    .withDetail("The value is NULL in row " + table.describeKey(key) + ".");
+        }
         return new TarnException(
                         ErrorCode.CHECK_VIOLATION,
                         "new row for table \"" + table.name() + "\" violates check constraint \"" + check.def.name()

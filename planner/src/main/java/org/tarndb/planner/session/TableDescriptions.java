@@ -30,7 +30,7 @@ final class TableDescriptions {
         ObjectName name = object.name();
         String type = (name.isTemporary() ? "TEMPORARY " : "") + object.kind();
         String comment = view.catalog().comment(ObjectAddress.of(object));
-        List<TableInfo.Column> columns = object.columns().stream()
+        List<TableInfo.Column> columns = object.declaredColumns().stream()
                 .map(column ->
                         describeColumn(column, view.catalog().comment(ObjectAddress.column(object, column.name()))))
                 .toList();

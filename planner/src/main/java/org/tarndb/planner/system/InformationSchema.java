@@ -349,7 +349,7 @@ public final class InformationSchema {
     }
 
     private static @Nullable Object[] columnRow(ExecutionContext context, SchemaObject table, int ordinal) {
-        ColumnDef column = table.columns().get(ordinal);
+        ColumnDef column = table.declaredColumns().get(ordinal);
         SqlType type = column.type();
         TypeKind kind = type.kind();
 

@@ -1,5 +1,7 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import java.util.function.UnaryOperator;
 import org.tarndb.storage.format.Stored;
 
@@ -8,16 +10,19 @@ import org.tarndb.storage.format.Stored;
  *
  * @param id the object ID, or 0 until the constraint is added
  * @param name the constraint name, unique within the table
- * @param validated false between ADD ... NOT VALID and VALIDATE CONSTRAINT; all rows satisfy the condition either way
+ * @param validated false if rows that are older than the constraint may violate it
+ * @param notNull whether this is a table's named NOT NULL constraint. Its column stops being
+ *     {@linkplain ColumnDef#nullable nullable} only once the constraint is validated.
  */
 public record CheckDef(
         @Stored(4) long id,
         @Stored(1) String name,
         @Stored(2) StoredSql condition,
-        @Stored(3) boolean validated) {
+        @Stored(3) boolean validated,
+        @Stored(5) boolean notNull) {
     /** Creates a validated constraint without an ID. */
     public CheckDef(String name, StoredSql condition) {
-        this(0, name, condition, true);
+        this(0, name, condition, true, false);
     }
 
     public String sql() {
@@ -25,18 +30,36 @@ public record CheckDef(
     }
 
     public CheckDef withId(long newId) {
-        return new CheckDef(newId, name, condition, validated);
+        return new CheckDef(newId, name, condition, validated, notNull);
     }
 
     public CheckDef withName(String newName) {
-        return new CheckDef(id, newName, condition, validated);
+        return new CheckDef(id, newName, condition, validated, notNull);
     }
 
     public CheckDef withValidated(boolean newValidated) {
-        return new CheckDef(id, name, condition, newValidated);
+        return new CheckDef(id, name, condition, newValidated, notNull);
+    }
+
+    /** Returns this constraint, whose condition is {@code column IS NOT NULL}, as a NOT NULL constraint. */
+    public CheckDef asNotNull() {
+        return new CheckDef(id, name, condition, validated, true);
+    }
+
+    /** Returns the ordinal of the column of a NOT NULL constraint. */
+    public int column(TableDef table) {
+        return table.ordinalOfNumber(condition.uses().get(0).part());
+    }
+
+    /** Returns the error for a change that requires this NOT NULL constraint to be validated. */
+    public TarnException notValidatedError(TableDef table) {
+        return new TarnException(
+                        ErrorCode.OBJECT_NOT_IN_STATE,
+                        "incompatible NOT VALID constraint \"" + name + "\" on " + table.describe())
+                .withHint("Validate it with ALTER TABLE ... VALIDATE CONSTRAINT.");
     }
 
     public CheckDef rewrite(UnaryOperator<String> rewriter) {
-        return new CheckDef(id, name, condition.rewrite(rewriter), validated);
+        return new CheckDef(id, name, condition.rewrite(rewriter), validated, notNull);
     }
 }

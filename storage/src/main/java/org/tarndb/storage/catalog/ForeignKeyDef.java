@@ -91,12 +91,12 @@ public record ForeignKeyDef(
                 newState);
     }
 
-    /** Returns whether all existing rows are known to satisfy the constraint. */
+    /** Returns false while the constraint is being added online. */
     public boolean isActive() {
         return state == ForeignKeyState.ACTIVE || state == ForeignKeyState.NOT_VALID;
     }
 
-    /** Returns whether the catalog reports the constraint as validated. */
+    /** Returns whether all existing rows are known to satisfy the constraint. */
     public boolean isValidated() {
         return state == ForeignKeyState.ACTIVE;
     }

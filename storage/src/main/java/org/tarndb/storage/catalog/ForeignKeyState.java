@@ -8,6 +8,6 @@ public enum ForeignKeyState {
     VALIDATING,
     /** The constraint is enforced and all rows satisfy it. */
     ACTIVE,
-    /** Like {@link #ACTIVE}, but added as NOT VALID and reported as such until VALIDATE CONSTRAINT. */
+    /** The constraint is enforced for new writes. Older rows may violate it until VALIDATE CONSTRAINT. */
     NOT_VALID
 }

@@ -35,6 +35,11 @@ public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, Typ
         return List.of();
     }
 
+    /** Returns the columns as the system views report them. */
+    default List<ColumnDef> declaredColumns() {
+        return columns();
+    }
+
     /** Returns the zero-based position of a column, or -1 if it does not exist. */
     default int ordinalOf(String columnName) {
         List<ColumnDef> columns = columns();

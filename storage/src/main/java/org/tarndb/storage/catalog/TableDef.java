@@ -164,6 +164,34 @@ public final class TableDef implements SchemaObject {
         return checks;
     }
 
+    /** Returns the named NOT NULL constraint of a column, or null. */
+    public @Nullable CheckDef notNullConstraint(int ordinal) {
+        return checks.stream()
+                .filter(check -> check.notNull() && check.column(this) == ordinal)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the columns with the nullability that applies to new rows. */
+    @Override
+    public List<ColumnDef> declaredColumns() {
+        return requireValues(checks.stream());
+    }
+
+    private List<ColumnDef> requireValues(Stream<CheckDef> constraints) {
+        List<ColumnDef> changed = new ArrayList<>(columns);
+        constraints
+                .filter(CheckDef::notNull)
+                .map(check -> check.column(this))
+                .forEach(ordinal -> changed.set(ordinal, columns.get(ordinal).withNullable(false)));
+        return changed;
+    }
+
+    /** Returns a copy with only some of the CHECK constraints, for checking rows against them. */
+    public TableDef retainChecks(Predicate<CheckDef> retained) {
+        return toBuilder().checks(without(checks, retained.negate())).build();
+    }
+
     /** Returns the foreign keys that this table declares, in creation order. */
     public List<ForeignKeyDef> foreignKeys() {
         return foreignKeys;
@@ -343,7 +371,7 @@ public final class TableDef implements SchemaObject {
         return this == other
                 || (layout().schemaId() == other.layout().schemaId()
                         && name().equals(other.name())
-                        && columns.equals(other.columns)
+                        && (columns.equals(other.columns) || declaredColumns().equals(other.declaredColumns()))
                         && primaryKey().equals(other.primaryKey())
                         && (checks() == other.checks() || conditions().equals(other.conditions())));
     }
@@ -367,11 +395,14 @@ public final class TableDef implements SchemaObject {
                 .build();
     }
 
-    /** Returns a copy with the check added, replacing any with the same ID. */
+    /** Returns a copy with the check added, replacing any with the same ID. A valid NOT NULL changes its column. */
     TableDef withCheck(CheckDef check) {
         List<CheckDef> changed = with(without(checks, old -> old.id() == check.id()), check);
         changed.sort(Comparator.comparingLong(CheckDef::id));
-        return toBuilder().checks(changed).build();
+        return toBuilder()
+                .checks(changed)
+                .columns(requireValues(Stream.of(check).filter(CheckDef::validated)))
+                .build();
     }
 
     TableDef withoutCheck(String constraintName) {

@@ -80,7 +80,7 @@ public final class TableCheck {
             results.add(reportCorruption(index.index().name(), "index", () -> checkIndex(index)));
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
-            if (key.isActive()) {
+            if (key.isValidated()) {
                 results.add(reportCorruption(
                         key.name(),
                         "foreign key",

@@ -20,8 +20,9 @@ import org.tarndb.txn.view.WriteSet;
  * @param builtIndexes prebuilt entries, by index ID, of indexes that the transaction creates or rebuilds. They cover
  *     the table's rows before the write set is applied, except for rows that the write set replaces and whose index
  *     expression fails. An index that is absent here is built when the changes are applied.
+ * @param deferredKeys the deferred checks of NOT VALID foreign keys, which are not journaled
  */
-public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map<Long, SortedStore> builtIndexes) {
+public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map<Long, SortedStore> builtIndexes, SortedStore deferredKeys) {
     /** The estimated heap size of an index entry: the index key, the row key and a share of a tree node. */
     public static final long INDEX_ENTRY_BYTES = 64;
 
@@ -30,6 +31,10 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     public Changes {
         catalogChanges = catalogChanges instanceof ChangeList ? catalogChanges : List.copyOf(catalogChanges);
         builtIndexes = Map.copyOf(builtIndexes);
+    }
+
+    public Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map<Long, SortedStore> builtIndexes) {
+        this(catalogChanges, writeSet, builtIndexes, SortedStore.empty());
     }
 
     public static Changes ofCatalog(CatalogChange change) {
@@ -56,7 +61,7 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
 
     /** Returns the estimated heap size. */
     public long bytes() {
-        long bytes = writeSet.bytes();
+        long bytes = writeSet.bytes() + deferredKeys.heapBytes();
         if (builtIndexes.isEmpty()) {
             return bytes;
         }
@@ -67,19 +72,23 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     }
 
     public Changes withWriteSet(WriteSet changed) {
-        return new Changes(catalogChanges, changed, builtIndexes);
+        return new Changes(catalogChanges, changed, builtIndexes, deferredKeys);
+    }
+
+    public Changes withDeferredKeys(SortedStore changed) {
+        return new Changes(catalogChanges, writeSet, builtIndexes, changed);
     }
 
     /** Returns a copy with a catalog change appended. */
     public Changes with(CatalogChange change) {
-        return new Changes(ChangeList.append(catalogChanges, change), writeSet, builtIndexes);
+        return new Changes(ChangeList.append(catalogChanges, change), writeSet, builtIndexes, deferredKeys);
     }
 
     /** Returns a copy with a catalog change appended, together with the index entries built for it. */
     public Changes withEntries(CatalogChange change, long indexId, SortedStore entries) {
         Map<Long, SortedStore> built = new HashMap<>(builtIndexes);
         built.put(indexId, entries);
-        return new Changes(with(change).catalogChanges, writeSet, built);
+        return new Changes(with(change).catalogChanges, writeSet, built, deferredKeys);
     }
 
     /** Returns the catalog with the catalog changes applied. */

@@ -1,5 +1,6 @@
 package org.tarndb.txn.constraint;
 
+import org.tarndb.storage.catalog.ForeignKeyState;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -54,8 +55,8 @@ public final class ForeignKeyEnforcer {
 
     public ForeignKeyEnforcer(RunningStatement statement, ActionTarget target) {
         this.statement = statement;
-        this.addedReferences = new PendingKeys(statement);
-        this.removedKeys = new PendingKeys(statement);
+        this.addedReferences = new PendingKeys(statement, false);
+        this.removedKeys = new PendingKeys(statement, true);
         this.checks = new ReferenceChecks(statement);
         this.actions = new ReferentialActions(statement, target, checks);
     }
@@ -82,12 +83,12 @@ public final class ForeignKeyEnforcer {
     }
 
     public void beforeInsert(TableDef table, byte[] row) {
-        trackReferences(table, null, row);
+        trackReferences(table, null, null, row);
     }
 
     public void beforeUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
         trackKeyRemoval(table, key, oldRow, newRow);
-        trackReferences(table, oldRow, newRow);
+        trackReferences(table, key, oldRow, newRow);
     }
 
     public void beforeDelete(TableDef table, byte[] key, byte[] oldRow) {
@@ -104,16 +105,25 @@ public final class ForeignKeyEnforcer {
         actions.recordMove(table, key, originalKey);
     }
 
-    private void trackReferences(TableDef table, byte @Nullable [] oldRow, byte[] newRow) {
+    private void trackReferences(TableDef table, byte @Nullable [] rowKey, byte @Nullable [] oldRow, byte[] newRow) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
             if (!foreignKey.isEnforced()) {
                 continue;
             }
             ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
+            boolean notValid = foreignKey.state() == ForeignKeyState.NOT_VALID;
+            // As in PostgreSQL, only a transaction's first update of a row can keep a missing reference.
+            if (rowKey != null
+                    && oldRow != null
+                    && mapping.haveSameReference(oldRow, newRow)
+                    && !(notValid && statement.changes().writeSet().changesOf(table.id()).get(rowKey) != null)) {
+                continue;
+            }
             byte[] key = mapping.referencedBy(newRow);
-            if (key != null && (oldRow == null || !Arrays.equals(key, mapping.existingReference(oldRow)))) {
-                if (!statement.transaction().constraintModes().isDeferred(foreignKey)) {
-                    addCheck(addedReferences, mapping, key);
+            if (key != null && (notValid || !statement.transaction().constraintModes().isDeferred(foreignKey))) {
+                ForeignKeyMapping locked = lockTables(mapping);
+                if (locked != null) {
+                    addedReferences.addOrDefer(locked, key);
                 }
             }
         }
@@ -133,7 +143,7 @@ public final class ForeignKeyEnforcer {
             if (mapping == null) {
                 continue;
             }
-            removedKeys.addIfImmediate(mapping, key);
+            removedKeys.addOrDefer(mapping, key);
             KeyRemoval removal = new KeyRemoval(mapping, key, originalKey(table, rowKey), newRow);
             if (removal.action() != ReferentialAction.NO_ACTION) {
                 actions.add(removal);
@@ -240,7 +250,8 @@ public final class ForeignKeyEnforcer {
     }
 
     /**
-     * Validates a new foreign key against all rows. The writers of both tables must be excluded.
+     * Validates a foreign key against all rows. Either the writers of both tables are excluded, or they already
+     * enforce the key.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
@@ -248,15 +259,40 @@ public final class ForeignKeyEnforcer {
         new ReferenceChecks(statement).requireAllKeysExist(ForeignKeyMapping.of(statement.catalog(), reference));
     }
 
+    /**
+     * Runs the deferred checks of a NOT VALID foreign key, before the encoding of its keys changes.
+     *
+     * @throws TarnException FOREIGN_KEY_VIOLATION
+     */
+    public static void checkDeferred(RunningStatement statement, ForeignKeyReference reference) {
+        ForeignKeyMapping mapping = ForeignKeyMapping.of(statement.catalog(), reference);
+        ReferenceChecks checks = new ReferenceChecks(statement);
+        PendingKeys added = new PendingKeys(statement, false);
+        added.addDeferred(mapping);
+        added.drain(checks::requireKeyVisible);
+        PendingKeys removed = new PendingKeys(statement, true);
+        removed.addDeferred(mapping);
+        removed.drain((unused, key) -> checks.requireUnreferenced(mapping, key, false));
+    }
+
     private void collect(Catalog catalog, TableDef table, WriteSet writeSet, Predicate<ForeignKeyDef> filter) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
             if (filter.test(foreignKey)) {
-                collectAddedReferences(mapping(new ForeignKeyReference(table, foreignKey)), writeSet);
+                ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
+                if (foreignKey.state() == ForeignKeyState.NOT_VALID) {
+                    addedReferences.addDeferred(mapping);
+                } else {
+                    collectAddedReferences(mapping, writeSet);
+                }
             }
         }
         for (ForeignKeyReference reference : catalog.referencesTo(table.id())) {
             if (filter.test(reference.key())) {
-                collectRemovedKeys(mapping(reference), writeSet);
+                if (reference.key().state() == ForeignKeyState.NOT_VALID) {
+                    removedKeys.addDeferred(mapping(reference));
+                } else {
+                    collectRemovedKeys(mapping(reference), writeSet);
+                }
             }
         }
     }

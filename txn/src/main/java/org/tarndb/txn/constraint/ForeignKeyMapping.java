@@ -1,5 +1,6 @@
 package org.tarndb.txn.constraint;
 
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -94,6 +95,16 @@ final class ForeignKeyMapping {
     /** Returns the same key as {@link #referencedBy}, but null for an out-of-range row that predates the constraint. */
     byte @Nullable [] existingReference(byte[] referencingRow) {
         return referencingCodec.hasNull(referencingRow) ? null : referencingCodec.keyOf(referencingRow);
+    }
+
+    /** Returns whether two versions of a referencing row have equal values in the foreign key's columns. */
+    boolean haveSameReference(byte[] first, byte[] second) {
+        byte[] reference = existingReference(first);
+        RowLayout layout = referencing.layout();
+        return reference != null
+                ? Arrays.equals(reference, existingReference(second))
+                : key.columns().stream()
+                        .allMatch(column -> Objects.deepEquals(layout.get(first, column), layout.get(second, column)));
     }
 
     /** Returns the key of a referenced row, or null if any key column is NULL. */

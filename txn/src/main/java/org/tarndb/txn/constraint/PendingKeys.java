@@ -1,5 +1,11 @@
 package org.tarndb.txn.constraint;
 
+import java.util.Arrays;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
@@ -14,20 +20,54 @@ final class PendingKeys {
     private record Key(long foreignKeyId, ByteBuffer value) {}
 
     private final RunningStatement statement;
+    private final boolean removed;
     private final SpillQueue<ForeignKeyMapping> queue;
     private final Set<Key> recent = new HashSet<>(4);
     private long recentBytes;
 
-    PendingKeys(RunningStatement statement) {
+    /** @param removed whether the keys are removed from referenced rows, rather than added to referencing rows */
+    PendingKeys(RunningStatement statement, boolean removed) {
+        this.removed = removed;
         this.statement = statement;
         this.queue = statement.newQueue();
     }
 
-    /** Adds a key unless its check is deferred, in which case the commit derives it from the write set. */
-    void addIfImmediate(ForeignKeyMapping mapping, byte[] key) {
+    /** Adds a key unless its check is deferred. */
+    void addOrDefer(ForeignKeyMapping mapping, byte[] key) {
         if (!statement.transaction().constraintModes().isDeferred(mapping.key())) {
             add(mapping, key);
+        } else if (mapping.key().state() == ForeignKeyState.NOT_VALID) {
+            // The write set cannot tell new violations from old ones, so the transaction keeps the key.
+            StoreEditor keys = statement.changes().deferredKeys().edit();
+            keys.put(
+                    ByteBuffer.allocate(Long.BYTES + key.length).put(prefix(mapping)).put(key).array(),
+                    SortedStore.NO_VALUE);
+            setDeferred(statement.spillIfLarge(mapping.referencing(), keys));
         }
+    }
+
+    /** Moves the deferred keys of a NOT VALID foreign key from the transaction to this queue. */
+    void addDeferred(ForeignKeyMapping mapping) {
+        byte[] prefix = prefix(mapping);
+        SortedStore deferred = statement.changes().deferredKeys();
+        StoreEditor remaining = deferred.edit();
+        for (Cursor<byte[]> keys = deferred.cursor(KeyRange.prefix(prefix)); keys.next(); ) {
+            byte[] key = keys.key();
+            add(mapping, Arrays.copyOfRange(key, prefix.length, key.length));
+            remaining.remove(key);
+            remaining = statement.spillIfLarge(mapping.referencing(), remaining);
+        }
+        setDeferred(remaining);
+    }
+
+    private byte[] prefix(ForeignKeyMapping mapping) {
+        return ByteBuffer.allocate(Long.BYTES)
+                .putLong(removed ? ~mapping.key().id() : mapping.key().id())
+                .array();
+    }
+
+    private void setDeferred(StoreEditor keys) {
+        statement.transaction().setChanges(statement.changes().withDeferredKeys(keys.build()));
     }
 
     void add(ForeignKeyMapping mapping, byte[] key) {

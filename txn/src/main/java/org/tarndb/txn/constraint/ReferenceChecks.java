@@ -120,7 +120,7 @@ final class ReferenceChecks {
     }
 
     /**
-     * Checks every row of the referencing table. The writers of both tables must be excluded.
+     * Checks every row of the referencing table in the tip.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */

@@ -8,7 +8,7 @@
  * snapshot, so they work at every isolation level.
  *
  * <p>Deferred checks are derived from the write set at commit, so rolling back to a savepoint needs no bookkeeping.
- * Recovery does not repeat the checks.
+ * Only a NOT VALID key lists its checks, in the transaction's changes. Recovery does not repeat the checks.
  */
 @NullMarked
 package org.tarndb.txn.constraint;

@@ -1,5 +1,7 @@
 package org.tarndb.txn.schema;
 
+import java.util.function.Consumer;
+import org.tarndb.storage.version.DatabaseVersion;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -45,24 +47,31 @@ public final class ConstraintEditor {
         this.schema = schema;
     }
 
-    /** Adds and validates a CHECK constraint, blocking writers. Throws CHECK_VIOLATION or DUPLICATE_OBJECT. */
+    /**
+     * Adds a CHECK or NOT NULL constraint, blocking writers, and checks the rows if it is marked as validated.
+     *
+     * @throws TarnException CHECK_VIOLATION, NOT_NULL_VIOLATION or DUPLICATE_OBJECT
+     */
     public void addCheck(TableDef planned, CheckDef check) {
         schema.lockToScan(planned);
         TableDef table = statement.currentTable(planned);
         reserveConstraintName(table, check.name());
-        statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check.withId(schema.nextId())));
-        TableDef checked = statement.currentTable(table);
-        checkRows(checked, transaction.evaluator().checkOf(checked));
+        CheckDef added = check.withId(schema.nextId()).withValidated(false);
+        statement.changeCatalog(new CatalogChange.AddCheck(table.id(), added));
+        if (check.validated()) {
+            validate(statement.currentTable(table), added);
+        }
     }
 
     /** Blocks the writers of a table and applies a check to its newest rows. */
     public void checkRows(TableDef table, RowCheck condition) {
         schema.lockToScan(table);
+        checkRows(statement.tip(), table, condition);
+    }
+
+    private void checkRows(DatabaseVersion version, TableDef table, RowCheck condition) {
         RowCursor rows = new VersionReadView(
-                        statement.tip(),
-                        statement.catalog(),
-                        transaction.changes().writeSet(),
-                        transaction.writeSetIndexes())
+                        version, statement.catalog(), transaction.changes().writeSet(), transaction.writeSetIndexes())
                 .table(table)
                 .scan(KeyRange.all(), false);
         while (rows.next()) {
@@ -87,6 +96,11 @@ public final class ConstraintEditor {
      *     INVALID_FOREIGN_KEY
      */
     public void addForeignKey(TableDef planned, ForeignKeySpec spec) {
+        addForeignKey(planned, spec, ForeignKeyState.ACTIVE);
+    }
+
+    /** Adds a foreign key in state ACTIVE, or in state NOT_VALID without checking the rows. */
+    public void addForeignKey(TableDef planned, ForeignKeySpec spec, ForeignKeyState state) {
         schema.lockToScan(planned);
         TableDef table = statement.currentTable(planned);
         reserveConstraintName(table, spec.name());
@@ -107,39 +121,71 @@ public final class ConstraintEditor {
                 spec.onUpdate(),
                 spec.deferrable(),
                 spec.initiallyDeferred(),
-                supportingIndex);
+                supportingIndex,
+                state);
         addAndValidate(table, key);
     }
 
     void addAndValidate(TableDef table, ForeignKeyDef key) {
         statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key));
-        ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
+        if (key.isValidated()) {
+            ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
+        }
     }
 
     /**
-     * Sets whether a check constraint or foreign key is reported as validated. Its rows were checked when it was added.
+     * Validates a NOT VALID constraint without blocking writers. They cannot add a violation, so it is enough to scan the
+     * tip.
      *
-     * @throws TarnException WRONG_OBJECT_TYPE for another constraint, or OBJECT_IN_USE during an online build
+     * @throws TarnException SQLSTATE class 23 for a violation, WRONG_OBJECT_TYPE for a unique or primary key, or
+     *     OBJECT_IN_USE during an online build
      */
-    public void setValidated(TableDef planned, String name, boolean validated) {
+    public void validate(TableDef planned, String name) {
         statement.lock(LockKey.table(planned.id()), LockMode.SHARE_UPDATE_EXCLUSIVE);
         TableDef table = statement.currentTable(planned);
         for (CheckDef check : table.checks()) {
             if (check.name().equals(name)) {
-                statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check.withValidated(validated)));
+                if (!check.validated()) {
+                    validate(table, check);
+                }
                 return;
             }
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.name().equals(name)) {
                 requireNotBeingBuilt(key);
-                statement.changeCatalog(new CatalogChange.AddForeignKey(
-                        table.id(), key.withState(validated ? ForeignKeyState.ACTIVE : ForeignKeyState.NOT_VALID)));
+                if (!key.isValidated()) {
+                    statement.lock(LockKey.table(key.referencedTableId()), LockMode.ROW_SHARE);
+                    scanTip(tip -> addAndValidate(table, key.withState(ForeignKeyState.ACTIVE)));
+                }
                 return;
             }
         }
         throw new TarnException(
-                ErrorCode.WRONG_OBJECT_TYPE, "constraint \"" + name + "\" is not a foreign key or check constraint");
+                ErrorCode.WRONG_OBJECT_TYPE,
+                "constraint \"" + name + "\" is not a foreign key, check, or not-null constraint");
+    }
+
+    private void validate(TableDef table, CheckDef check) {
+        RowCheck condition = transaction.evaluator().checkOf(table.retainChecks(check::equals));
+        scanTip(tip -> {
+            checkRows(tip, table, condition);
+            if (check.notNull() && statement.isStale(table, tip)) {
+                // The transaction's later queries assume that the read snapshot has no nulls either.
+                checkRows(statement.readVersion(), table, (key, row) -> {
+                    if (table.layout().isNull(row, check.column(table))) {
+                        throw RunningStatement.concurrentUpdate(table, key);
+                    }
+                });
+            }
+        });
+        statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check.withValidated(true)));
+    }
+
+    /** Runs a scan of the tip, whose rows the transaction's later statements then see at READ COMMITTED. */
+    private void scanTip(Consumer<DatabaseVersion> scan) {
+        scan.accept(statement.tip());
+        transaction.advanceReadVersion(statement.tip());
     }
 
     private static void requireNotBeingBuilt(ForeignKeyDef key) {

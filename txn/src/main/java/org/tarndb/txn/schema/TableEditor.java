@@ -1,5 +1,7 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -183,6 +185,7 @@ final class TableEditor {
     /** Removes a foreign key, but not its index, for the duration of a rewrite. */
     private void suspend(ForeignKeyReference reference) {
         schema.constraints().lockBothTables(reference);
+        ForeignKeyEnforcer.checkDeferred(statement, reference);
         statement.changeCatalog(new CatalogChange.DropForeignKey(
                 reference.table().id(), reference.key().id()));
     }
@@ -224,6 +227,10 @@ final class TableEditor {
         TableRewriter rows = allRows(table);
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         for (int ordinal : changed.columns()) {
+            CheckDef notNull = table.notNullConstraint(ordinal);
+            if (notNull != null && !notNull.validated()) {
+                throw notNull.notValidatedError(table);
+            }
             rows.requireNotNull(ordinal);
             columns.set(ordinal, columns.get(ordinal).withNullable(false));
         }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.storage.catalog.CheckDef;
 import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -127,9 +128,11 @@ final class TableRewriter {
         if (after == null) {
             throw TarnException.internal("locked table is missing from the catalog");
         }
-        RowCheck check = after.checks().isEmpty()
-                ? RowCheck.NONE
-                : transaction.evaluator().checkOf(after);
+        RowCheck check = RowCheck.NONE;
+        if (!after.checks().isEmpty()) {
+            transaction.evaluator().checkOf(after); // A NOT VALID constraint must still compile.
+            check = transaction.evaluator().checkOf(after.retainChecks(CheckDef::validated));
+        }
         for (int i = 1; rows.next(); i++) {
             byte[] row = after.layout().encode(conversion.convert(rows.row(), rows.key()));
             byte[] key = newKey(after, row, rows.key());

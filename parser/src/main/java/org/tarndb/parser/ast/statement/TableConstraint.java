@@ -31,6 +31,9 @@ public sealed interface TableConstraint extends Node {
         }
     }
 
+    /** {@code NOT NULL column}, or the NOT NULL clause of a column if it has a name. */
+    record NotNull(@Nullable Identifier name, Identifier column, Position position) implements TableConstraint {}
+
     /** {@code CHECK (condition)}. */
     record Check(@Nullable Identifier name, Expression condition, Position position) implements TableConstraint {}
 

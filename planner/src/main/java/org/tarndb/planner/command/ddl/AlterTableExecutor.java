@@ -2,6 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.catalog.ForeignKeyState;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -154,6 +155,9 @@ final class AlterTableExecutor {
             }
         } else if (action instanceof AlterTableAction.DropConstraint drop) {
             if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
+                table.checks().stream()
+                        .filter(check -> check.notNull() && check.name().equals(drop.name().text()))
+                        .forEach(check -> allowNulls(table.columns().get(check.column(table)), drop));
                 ddl.drop(
                         List.of(ObjectCommands.requireConstraint(ddl, table, drop.name())),
                         drop.behavior() == DropBehavior.CASCADE);
@@ -165,7 +169,7 @@ final class AlterTableExecutor {
                             table, rename.constraint().text(), rename.newName().text());
         } else if (action instanceof AlterTableAction.ValidateConstraint validate) {
             ObjectCommands.requireConstraint(ddl, table, validate.name());
-            ddl.schema().constraints().setValidated(table, validate.name().text(), true);
+            ddl.schema().constraints().validate(table, validate.name().text());
         } else if (action instanceof AlterTableAction.SetOptions set) {
             ddl.schema().setTableOptions(table, TableCommands.parseOptions(set.options()));
         } else if (action instanceof AlterTableAction.AlterColumn alter) {
@@ -284,10 +288,18 @@ final class AlterTableExecutor {
                             ? columns.withDefault(column, set.value())
                             : column.withDefault(null));
         } else if (action instanceof AlterTableAction.SetNotNull) {
+            CheckDef named = table.notNullConstraint(table.ordinalOf(column.name()));
+            if (named != null) {
+                ddl.schema().constraints().validate(table, named.name());
+            }
             change(column.withNullable(false));
         } else if (action instanceof AlterTableAction.DropNotNull) {
             require(!column.isIdentity(), action, ErrorCode.SYNTAX_ERROR, "is an identity column");
+            CheckDef named = table.notNullConstraint(table.ordinalOf(column.name()));
             change(column.withNullable(true));
+            if (named != null) {
+                ddl.drop(List.of(ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), named.id())), false);
+            }
         } else if (action instanceof AlterTableAction.AddIdentity add) {
             addIdentity(add, column);
         } else if (action instanceof AlterTableAction.AlterIdentity alter) {
@@ -299,6 +311,32 @@ final class AlterTableExecutor {
             ColumnDef changed = columns.withExpression(column, set.value(), table);
             convert(column, bindDefault(changed));
             change(changed);
+        }
+    }
+
+    private void allowNulls(ColumnDef column, AlterTableAction action) {
+        if (column.isIdentity() && !table.primaryKey().contains(table.ordinalOf(column.name()))) {
+            throw errorAt(
+                    action, ErrorCode.OBJECT_NOT_IN_STATE, describe(table, column.name()) + " is an identity column");
+        }
+        change(column.withNullable(true));
+    }
+
+    /** Adds a named NOT NULL constraint. A column has at most one. */
+    static void addNotNull(DdlContext ddl, TableDef table, TableConstraint.NotNull node, boolean notValid) {
+        int ordinal = NameResolver.requireColumn(table, node.column());
+        CheckDef existing = table.notNullConstraint(ordinal);
+        boolean nullable = table.columns().get(ordinal).nullable();
+        if (existing == null && (nullable || node.name() != null)) {
+            CheckDef check = new ConstraintSpecs(table, ddl.catalog()).notNull(node, ddl);
+            ddl.schema().constraints().addCheck(table, check.withValidated(!notValid || !nullable));
+        } else if (existing != null && !existing.validated() && !notValid) {
+            throw existing.notValidatedError(table);
+        } else if (existing != null && node.name() != null && !node.name().text().equals(existing.name())) {
+            throw errorAt(
+                    node,
+                    ErrorCode.OBJECT_NOT_IN_STATE,
+                    describe(table, node.column().text()) + " already has not-null constraint \"" + existing.name() + "\"");
         }
     }
 
@@ -412,7 +450,7 @@ final class AlterTableExecutor {
         }
     }
 
-    /** Adds constraints and validates them against the existing rows. */
+    /** Adds constraints. Unless they are NOT VALID, the existing rows must satisfy them. */
     private void addConstraints(List<TableConstraint> constraints, boolean notValid) {
         ConstraintSpecs specs = new ConstraintSpecs(ddl.current(table), ddl.catalog());
         // The primary key comes first, because it rewrites the rows that the other constraints are checked against.
@@ -425,36 +463,19 @@ final class AlterTableExecutor {
         for (TableConstraint constraint : constraints) {
             TableDef current = ddl.current(table);
             if (constraint instanceof TableConstraint.Check check) {
-                CheckDef definition = specs.check(check, ddl);
-                add(
-                        definition.name(),
-                        notValid,
-                        () -> ddl.schema().constraints().addCheck(current, definition));
+                ddl.schema().constraints().addCheck(current, specs.check(check, ddl).withValidated(!notValid));
+            } else if (constraint instanceof TableConstraint.NotNull notNull) {
+                addNotNull(ddl, current, notNull, notValid);
             } else if (constraint instanceof TableConstraint.ForeignKey key) {
-                ForeignKeySpec spec = specs.foreignKey(key, ddl.names());
-                add(spec.name(), notValid, () -> ddl.schema().constraints().addForeignKey(current, spec));
+                ddl.schema()
+                        .constraints()
+                        .addForeignKey(
+                                current,
+                                specs.foreignKey(key, ddl.names()),
+                                notValid ? ForeignKeyState.NOT_VALID : ForeignKeyState.ACTIVE);
             } else if (constraint instanceof TableConstraint.Unique unique) {
                 ddl.schema().constraints().addUnique(current, specs.unique(unique));
             }
-        }
-    }
-
-    /** Adds a check constraint or foreign key. The engine requires existing rows to satisfy even a NOT VALID one. */
-    private void add(String name, boolean notValid, Runnable addition) {
-        try {
-            addition.run();
-        } catch (TarnException e) {
-            if (notValid && e.code().sqlState().startsWith("23")) {
-                throw new TarnException(
-                                ErrorCode.FEATURE_NOT_SUPPORTED,
-                                "a NOT VALID constraint that existing rows violate is not supported")
-                        .withHint("Correct the rows first. Adding \"" + name
-                                + "\" without NOT VALID reports one of them.");
-            }
-            throw e;
-        }
-        if (notValid) {
-            ddl.schema().constraints().setValidated(table, name, false);
         }
     }
 

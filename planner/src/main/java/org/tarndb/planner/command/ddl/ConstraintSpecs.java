@@ -2,6 +2,9 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.Identifiers;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -64,6 +67,13 @@ final class ConstraintSpecs {
                 new IndexShape(parts, true).withNullsDistinct(node.nullsDistinct()),
                 true,
                 Collections.emptySortedMap());
+    }
+
+    CheckDef notNull(TableConstraint.NotNull node, DdlContext ddl) {
+        String column = table.columns().get(NameResolver.requireColumn(table, node.column())).name();
+        Identifier name = Identifiers.of(name(node.name(), List.of(column), "not_null"));
+        Expression condition = new SqlParser().parseExpression(Identifiers.quote(column) + " IS NOT NULL");
+        return check(new TableConstraint.Check(name, condition, node.position()), ddl).asNotNull();
     }
 
     CheckDef check(TableConstraint.Check node, DdlContext ddl) {

@@ -3,6 +3,7 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
+import org.tarndb.storage.catalog.TableDef;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -145,14 +146,18 @@ public final class DdlScript {
     List<String> inlineChecks(SchemaObject object, List<CheckDef> checks) {
         List<String> inline = new ArrayList<>();
         for (CheckDef check : checks) {
-            String clause = DdlGenerator.constraint(check.name()) + "CHECK (" + check.sql() + ")";
-            if (check.validated() && !mayCloseCycle(check.condition())) {
-                inline.add(clause);
+            String clause = DdlGenerator.constraint(check.name())
+                    + (check.notNull()
+                            ? "NOT NULL " + quote(object.columns().get(check.column((TableDef) object)).name())
+                            : "CHECK (" + check.sql() + ")");
+            ObjectAddress address = ObjectAddress.of(ObjectKind.CONSTRAINT, object.id(), check.id());
+            String statement = "ALTER " + object.kind() + " " + DdlGenerator.name(object) + " ADD " + clause;
+            if (!check.validated()) {
+                addKey(address, true, statement + " NOT VALID"); // The rows may violate it.
+            } else if (mayCloseCycle(check.condition())) {
+                defer(address, statement);
             } else {
-                defer(
-                        ObjectAddress.of(ObjectKind.CONSTRAINT, object.id(), check.id()),
-                        "ALTER " + object.kind() + " " + DdlGenerator.name(object) + " ADD " + clause
-                                + (check.validated() ? "" : " NOT VALID"));
+                inline.add(clause);
             }
         }
         return inline;

@@ -54,7 +54,7 @@ public final class DomainHandler implements ObjectHandler<DomainDef> {
         ColumnDefinition declared = node.value();
         if (declared.identity() != null
                 || declared.generatedAs() != null
-                || !declared.constraints().stream().allMatch(TableConstraint.Check.class::isInstance)) {
+                || !declared.constraints().stream().allMatch(constraint -> constraint instanceof TableConstraint.Check || constraint instanceof TableConstraint.NotNull)) {
             throw errorAt(
                     declared,
                     ErrorCode.SYNTAX_ERROR,
@@ -71,11 +71,17 @@ public final class DomainHandler implements ObjectHandler<DomainDef> {
                 : typed.withDefault(base == null ? null : base.value().expression());
         DomainDef domain = new DomainDef(ddl.schema().nextId(), name, value, List.of());
         if (declared.nullability() == ColumnDefinition.Nullability.NOT_NULL) {
-            domain = domain.withCheck(constraint(ddl, domain, node.notNullName(), null));
+            Identifier notNullName = declared.constraints().stream()
+                    .filter(TableConstraint.NotNull.class::isInstance)
+                    .findFirst()
+                    .map(TableConstraint::name)
+                    .orElse(null);
+            domain = domain.withCheck(constraint(ddl, domain, notNullName, null));
         }
         for (TableConstraint constraint : declared.constraints()) {
-            domain = domain.withCheck(
-                    constraint(ddl, domain, constraint.name(), ((TableConstraint.Check) constraint).condition()));
+            if (constraint instanceof TableConstraint.Check check) {
+                domain = domain.withCheck(constraint(ddl, domain, check.name(), check.condition()));
+            }
         }
         ddl.schema().replaceObject(domain);
         ddl.own(domain);

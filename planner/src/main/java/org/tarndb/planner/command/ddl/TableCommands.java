@@ -89,6 +89,9 @@ public final class TableCommands {
                         validateOptions(node.options())));
         ddl.own(table);
         definitions.assignSequences(table);
+        for (TableConstraint.NotNull notNull : ofType(TableConstraint.NotNull.class, constraints)) {
+            AlterTableExecutor.addNotNull(ddl, ddl.current(table), notNull, false);
+        }
         for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {
             NameResolver names = ddl.latestNames();
             ddl.session().authorizer().require(names.requireTable(foreignKey.table()), Privilege.REFERENCES);

@@ -131,7 +131,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
             return rows;
         }
         SchemaObject relation = relation(catalog);
-        for (ColumnDef column : relation.columns()) {
+        for (ColumnDef column : relation.declaredColumns()) {
             rows.add(row(
                     column.name(),
                     column.type().toString(),

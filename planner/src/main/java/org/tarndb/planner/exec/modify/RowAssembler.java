@@ -132,7 +132,7 @@ public final class RowAssembler {
         long bytes = 0;
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null && !columns[i].nullable()) {
-                throw notNull(i);
+                throw notNullError(table, i);
             }
             bytes += values[i] instanceof String text
                     ? text.length()
@@ -145,11 +145,12 @@ public final class RowAssembler {
         return table.layout().encode(values);
     }
 
-    private TarnException notNull(int ordinal) {
+    public static TarnException notNullError(TableDef table, int ordinal) {
+        String name = table.columns().get(ordinal).name();
         return new TarnException(
                         ErrorCode.NOT_NULL_VIOLATION,
-                        "null value in column \"" + columns[ordinal].name() + "\" of table \"" + table.name()
+                        "null value in column \"" + name + "\" of table \"" + table.name()
                                 + "\" violates not-null constraint")
-                .withSubject(table.name().columnSubject(columns[ordinal].name()));
+                .withSubject(table.name().columnSubject(name));
     }
 }
