@@ -25,7 +25,7 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.TestStorage;
-import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.job.JobOptions;
 
 /**
  * Runs migrations against writers under random schedules, and compares the results with two models that know nothing of
@@ -40,8 +40,8 @@ class MigrationModelTest {
     @Test
     @Tag("both-tiers")
     void equalsSerialExecutionInCommitOrder() {
-        // In the last seeds, a statement is planned on DDL that then rolls back.
-        LongStream.concat(seeds(Sweep.count(50, 200)), LongStream.of(4886, 52919, 75404))
+        // In seed 618, a write reads a table under migration. In the others, it is planned on DDL that rolls back.
+        LongStream.concat(seeds(Sweep.count(50, 200)), LongStream.of(618, 4886, 52919, 75404))
                 .forEach(seed -> {
                     Schedule schedule = new Schedule(seed, true);
                     try {
@@ -137,7 +137,7 @@ class MigrationModelTest {
                                 "migrations",
                                 InMemoryDatabase.env(scheduler),
                                 TestStorage.forSeed(seed).options(),
-                                BuildOptions.DEFAULT,
+                                JobOptions.DEFAULT,
                                 journal),
                         SqlEngine.PlanningPath.SIMPLE_FIRST);
                 Client admin = db.connect();
