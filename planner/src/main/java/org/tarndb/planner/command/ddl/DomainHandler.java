@@ -110,7 +110,7 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
                         ? names.generate(List.of(), condition == null ? "not_null" : "check")
                         : requireFree(domain, name),
                 sql,
-                true);
+                true, false);
     }
 
     private static String requireFree(DomainDef domain, Identifier name) {
