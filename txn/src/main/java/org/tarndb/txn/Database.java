@@ -164,7 +164,7 @@ public final class Database implements AutoCloseable {
      * @param evaluator evaluates CHECK constraints and column defaults
      */
     public Transaction begin(IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
-        return new Transaction(runtime.context, isolation, readOnly, evaluator);
+        return new Transaction(runtime.context, runtime.builds, isolation, readOnly, evaluator);
     }
 
     /**

@@ -165,11 +165,7 @@ final class DatabaseRuntime {
                 history,
                 scheduler,
                 checkpointer == null ? null : checkpointer.throttle());
-        this.builds = new Jobs(
-                new JobContext(pipeline, env, buildOptions, sorts, checkpointer, peers),
-                locks,
-                context::nextObjectId,
-                running);
+        this.builds = new Jobs(new JobContext(context, buildOptions, checkpointer, peers), running);
         this.replica = journal instanceof ReplicatedJournal replicated
                 ? new Replica(
                         context,

@@ -76,6 +76,10 @@ public final class StatementScope {
                 .equals(Optional.of(relation.name()));
     }
 
+    RunningStatement statement() {
+        return statement;
+    }
+
     /** Returns the DDL operations. */
     public SchemaEditor schema() {
         return new SchemaEditor(statement);

@@ -1,5 +1,14 @@
 package org.tarndb.txn;
 
+import java.util.function.Consumer;
+import java.util.Optional;
+import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.Jobs;
+import org.tarndb.txn.schema.OnlineChanges;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
@@ -37,6 +46,7 @@ import org.tarndb.txn.view.ReadView;
  */
 public final class Transaction {
     private final TransactionContext context;
+    private final Jobs jobs;
     private final TransactionState state;
     private final Pin pin;
     private Durability durability = Durability.DEFAULT;
@@ -50,8 +60,12 @@ public final class Transaction {
     /** An error of class 40. The rollback waits until the outermost statement has ended. */
     private @Nullable TarnException fatalError;
 
-    Transaction(TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
+    /** Created by the first statement that may start a job. */
+    private @Nullable OnlineChanges online;
+
+    Transaction(TransactionContext context, Jobs jobs, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         this.context = context;
+        this.jobs = jobs;
         this.state = new TransactionState(context, isolation, readOnly, evaluator);
         this.pin = context.stores.pin();
     }
@@ -154,6 +168,7 @@ public final class Transaction {
      * @throws TarnException DEPENDENCY_ROLLED_BACK, LOCK_TIMEOUT, INTERRUPTED or the cancellation error
      */
     public ReadView queryView(Cancellation cancellation) {
+        cutOver(cancellation);
         suspendOuterStatement();
         try {
             awaitDependencies(cancellation);
@@ -181,6 +196,82 @@ public final class Transaction {
      * @throws TarnException the body's error, READ_ONLY_TRANSACTION, a constraint violation or SERIALIZATION_FAILURE
      */
     public <R> R execute(String description, Cancellation cancellation, StatementBody<R> body) {
+        cutOver(cancellation);
+        return run(description, cancellation, body);
+    }
+
+    /**
+     * Executes DDL as an online job, which takes effect by itself and leaves this transaction without changes. The
+     * caller must end the transaction, and can then wait for the job.
+     *
+     * @return null if the statement reads no rows, in which case it takes effect when this transaction commits
+     * @throws BlockingRequiredException if no job can do the work
+     */
+    public @Nullable Job startJob(
+            String description, Cancellation cancellation, JobSettings settings, StatementBody<?> ddl) {
+        return run(
+                        description,
+                        cancellation,
+                        scope -> Optional.ofNullable(online().start(scope.statement(), settings, () -> ddl.run(scope))))
+                .orElse(null);
+    }
+
+    /**
+     * Executes DDL without excluding writers. Provisional jobs read the rows, and their errors are the statement's. The
+     * locks are left to {@link #cutOver}, and the commit applies the changes atomically. The body must not access rows.
+     *
+     * @param listener receives the progress of the jobs on this thread
+     * @throws BlockingRequiredException if no job can do the work
+     */
+    public void executeProvisional(
+            String description,
+            Cancellation cancellation,
+            JobSettings settings,
+            Consumer<JobStatus> listener,
+            StatementBody<?> ddl) {
+        run(description, cancellation, scope -> {
+            online().build(scope.statement(), settings, listener, () -> ddl.run(scope));
+            return true;
+        });
+    }
+
+    /** Returns what DDL would do, without waiting for locks or reading rows. */
+    public DdlPlan explain(String description, Cancellation cancellation, StatementBody<?> ddl) {
+        return run(description, cancellation, scope -> online().explain(scope.statement(), () -> ddl.run(scope)));
+    }
+
+    /** Returns the IDs of the objects that the transaction cannot use before {@link #cutOver}. */
+    public Set<Long> deferredObjectIds() {
+        return state.deferred().locks().keySet();
+    }
+
+    /**
+     * Takes the locks that provisional statements have deferred, so that the transaction can access their tables. From
+     * then on, other writers wait. Does nothing if no lock is deferred. Fails like {@link #execute}.
+     */
+    public void cutOver(Cancellation cancellation) {
+        if (!state.deferred().isEmpty()) {
+            run("the cut-over of its schema changes", cancellation, scope -> {
+                online().cutOver(scope.statement());
+                return true;
+            });
+        }
+    }
+
+    private OnlineChanges online() {
+        if (online == null) {
+            online = new OnlineChanges(state, jobs);
+        }
+        return online;
+    }
+
+    private void removeUndoneJobs() {
+        if (online != null) {
+            online.removeUndone();
+        }
+    }
+
+    private <R> R run(String description, Cancellation cancellation, StatementBody<R> body) {
         requireWritable();
         suspendOuterStatement();
         StatementScope outer = running;
@@ -208,6 +299,7 @@ public final class Transaction {
     private void endStatement(StatementFrame frame, @Nullable StatementScope outer, boolean succeeded) {
         if (!succeeded && active) {
             state.restore(frame);
+            removeUndoneJobs();
         }
         running = outer;
         state.endStatement(frame);
@@ -340,6 +432,7 @@ public final class Transaction {
                     ErrorCode.INVALID_SAVEPOINT, "savepoint belongs to another transaction or statement");
         }
         state.restore(savepoint.mark());
+        removeUndoneJobs();
         state.releaseLocksAfter(savepoint.lockCount());
         state.trimMemory();
     }
@@ -354,6 +447,12 @@ public final class Transaction {
         requireActive();
         if (isRunningStatement()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "cannot commit while a statement is running");
+        }
+        try {
+            cutOver(Cancellation.never());
+        } catch (RuntimeException | Error e) {
+            rollback();
+            throw e;
         }
         LongAdder outcome = context.aborts;
         try {
@@ -375,6 +474,7 @@ public final class Transaction {
             pin.close();
             state.releaseMemory();
             count(outcome);
+            removeUndoneJobs();
         }
     }
 
@@ -473,6 +573,8 @@ public final class Transaction {
     /** Rolls back and releases all locks. Does nothing if the transaction has already ended. */
     public void rollback() {
         if (active) {
+            state.clear();
+            removeUndoneJobs(); // Other DDL would otherwise get the locks and still find the jobs.
             end();
             pin.close();
             state.releaseMemory();

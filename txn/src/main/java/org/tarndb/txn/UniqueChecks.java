@@ -149,8 +149,11 @@ final class UniqueChecks {
         if (transaction.changes().writeSet().isTruncated(added.table.id())) {
             return SortedStore.empty(); // All rows are in the write set.
         }
-        TableVersion table = database.table(added.table.id());
-        IndexVersion version = table == null ? null : table.index(indexId);
+        IndexVersion version = transaction
+                .changes()
+                .writeSet()
+                .baseIn(database, added.table.id())
+                .index(indexId);
         if (version != null) {
             return version.entries();
         }

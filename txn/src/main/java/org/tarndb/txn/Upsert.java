@@ -84,6 +84,9 @@ public final class Upsert {
     }
 
     private boolean isArbiter(@Nullable IndexEntries index) {
+        if (index != null && index.isTask()) {
+            return false; // A conflict with a key that does not exist yet is an error.
+        }
         return arbiters == null
                 || (index == null
                         ? arbiters.primaryKey

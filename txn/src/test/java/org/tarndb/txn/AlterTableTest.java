@@ -289,7 +289,6 @@ class AlterTableTest {
             db.checkInvariants();
         }
         db.run("activate", steps::activate);
-        assertFalse(build.index().isActive());
         assertTrue(db.entries("I").contains("(70, 7)"));
         TableDef table = db.table();
         assertTrue(table.indexes().get(0).isActive());

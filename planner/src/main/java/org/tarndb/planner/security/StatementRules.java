@@ -124,7 +124,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
     private void requireOwnerOfBuild(ObjectName name) {
         Job build = database.jobs().find(name);
         if (build != null) {
-            user.requireOwner(ObjectAddress.table(build.index().tableId()));
+            user.requireOwner(ObjectAddress.table(build.tableId()));
         }
     }
 

@@ -35,6 +35,10 @@ public record IndexShape(
         this(columns, unique, true, List.of(), null, List.of());
     }
 
+    public IndexShape withUnique(boolean isUnique) {
+        return new IndexShape(columns, isUnique, nullsDistinct, included, predicate, uses);
+    }
+
     public IndexShape withNullsDistinct(boolean distinct) {
         return new IndexShape(columns, unique, distinct, included, predicate, uses);
     }

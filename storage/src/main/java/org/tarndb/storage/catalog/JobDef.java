@@ -69,6 +69,10 @@ public record JobDef(
             objects = List.copyOf(objects);
         }
 
+        public Environment withZone(ZoneId changed) {
+            return new Environment(changed.getId(), nowMicros, objects);
+        }
+
         public ZoneId zone() {
             return ZoneId.of(zoneId);
         }

@@ -1,5 +1,6 @@
 package org.tarndb.storage.version;
 
+import org.tarndb.storage.catalog.TableDef;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.store.SortedStore;
@@ -83,6 +84,15 @@ public final class TableVersion {
     /** Returns whether every index has all of its entries. */
     boolean isComplete() {
         return Arrays.stream(indexes).allMatch(IndexVersion::isComplete);
+    }
+
+    /** Returns a copy with only the indexes that a definition has. */
+    public TableVersion retainIndexes(TableDef table) {
+        return new TableVersion(
+                rows,
+                Arrays.stream(indexes)
+                        .filter(index -> table.index(index.indexId()) != null)
+                        .toArray(IndexVersion[]::new));
     }
 
     public TableVersion withoutIndex(long indexId) {

@@ -130,6 +130,7 @@ public final class Salvage {
                 losses.add("commits after " + CommitPoint.of(version) + ", if any: the journal is damaged");
             }
             SortSpace space = new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE), stores);
+            version.catalog().tablesWithJobs().forEach(this::removeJobs);
             version.catalog().tables().forEach(table -> buildIndexes(table, space));
             version.catalog().tables().forEach(this::checkForeignKeys);
             recovery.checkpointCopy(version.withCsnsOf(recovery.version()));
@@ -219,6 +220,11 @@ public final class Salvage {
                 }
             }
         }
+    }
+
+    private void removeJobs(TableDef table) {
+        losses.add("the unfinished online change of " + table.describe());
+        table.jobs().forEach(job -> drop(new CatalogChange.DropJob(table.id(), job.id())));
     }
 
     private void removeIndex(TableDef table, IndexDef index, String reason) {

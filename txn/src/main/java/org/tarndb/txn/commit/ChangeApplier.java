@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.storage.catalog.JobDef;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -165,6 +166,9 @@ public final class ChangeApplier {
         if (change instanceof CatalogChange.CreateIndex create) {
             IndexDef index = create.index();
             TableVersion table = requireTable(version, index.tableId());
+            if (table.index(index.id()) != null || (!table.rows().isEmpty() && isDroppedLater(index))) {
+                return changed; // A job has built the index, or it is never used.
+            }
             return changed.withTable(
                     index.tableId(),
                     table.withIndex(
@@ -180,6 +184,21 @@ public final class ChangeApplier {
             IndexDef replacement = replacementOf(version.catalog(), index);
             return changed.withTable(
                     index.tableId(), replacement == null ? table : table.withoutIndex(replacement.id()));
+        }
+        if (change instanceof CatalogChange.PutJob put) {
+            TableVersion table = requireTable(version, put.tableId());
+            for (JobDef.Task task : put.job().tasks()) {
+                long id = task.index().id();
+                table = table.index(id) == null ? table.withIndex(IndexVersion.startBuild(id)) : table;
+            }
+            return changed.withTable(put.tableId(), table);
+        }
+        if (change instanceof CatalogChange.DropJob drop) {
+            TableDef table = Objects.requireNonNull(catalog.table(drop.tableId()));
+            return changed.withTable(table.id(), requireTable(version, table.id()).retainIndexes(table));
+        }
+        if (change instanceof CatalogChange.CutOver cutOver) {
+            return changed.withTable(cutOver.tableId(), cutOver(version, cutOver));
         }
         if (change instanceof CatalogChange.SetSequencePosition set) {
             return changed.withSequencePosition(set.counterId(), set.position());
@@ -197,6 +216,23 @@ public final class ChangeApplier {
         return changed;
     }
 
+    private boolean isDroppedLater(IndexDef index) {
+        return changes.catalogChanges().stream()
+                .anyMatch(change -> change instanceof CatalogChange.DropIndex drop
+                        && drop.index().id() == index.id());
+    }
+
+    /** Adopts the stores of a job. Rows cannot be incomplete, so a follower that lags behind copies them now. */
+    private TableVersion cutOver(DatabaseVersion version, CatalogChange.CutOver cutOver) {
+        TableDef table = Objects.requireNonNull(version.catalog().table(cutOver.tableId()));
+        TableVersion data = requireTable(version, table.id());
+        Long copyId = cutOver.lastJobIn(table).stores().get(table.id());
+        if (copyId != null && !Objects.requireNonNull(data.index(copyId)).isComplete()) {
+            data = data.withIndex(load(table, Objects.requireNonNull(table.index(copyId)), data));
+        }
+        return cutOver.applyTo(table, data);
+    }
+
     /** Discards the position of a dropped or restarted sequence on a follower. A leader does so without a record. */
     private DatabaseVersion withoutReplacedCounter(DatabaseVersion version, @Nullable SchemaObject before) {
         return guard == null
@@ -209,7 +245,7 @@ public final class ChangeApplier {
 
     private static TableVersion emptyTable(TableDef table) {
         TableVersion version = TableVersion.empty();
-        for (IndexDef index : table.indexes()) {
+        for (IndexDef index : table.storedIndexes()) {
             version = version.withIndex(IndexVersion.empty(index.id()));
         }
         return version;
@@ -257,7 +293,12 @@ public final class ChangeApplier {
         if (def == null) {
             throw TarnException.internal("index " + index.name() + " has no table");
         }
-        SortedStore changed = changes.writeSet().changesOf(index.tableId());
+        return load(def, index, table);
+    }
+
+    private IndexVersion load(TableDef def, IndexDef index, TableVersion table) {
+        SortedStore changed =
+                def.entries(index).isTask() ? SortedStore.empty() : changes.writeSet().changesOf(index.tableId());
         SortedStore loaded = IndexLoader.entries(
                 def.entries(index), table.rows(), changed, false, sorts, SortSpace.defaultBytes(), () -> {});
         return new IndexVersion(index.id(), loaded, BuildCursor.END);

@@ -1,5 +1,7 @@
 package org.tarndb.txn.commit;
 
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -86,9 +88,36 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
 
     /** Returns a copy with a catalog change appended, together with the index entries built for it. */
     public Changes withEntries(CatalogChange change, long indexId, SortedStore entries) {
+        return with(change).withEntries(indexId, entries);
+    }
+
+    public Changes withEntries(long indexId, SortedStore entries) {
         Map<Long, SortedStore> built = new HashMap<>(builtIndexes);
         built.put(indexId, entries);
-        return new Changes(with(change).catalogChanges, writeSet, built, deferredKeys);
+        return new Changes(catalogChanges, writeSet, built, deferredKeys);
+    }
+
+    /** Returns a copy whose commit is the cut-over of a provisional job. Cut-overs precede all other changes. */
+    public Changes withJob(long tableId, long jobId) {
+        CatalogChange.CutOver earlier = cutOverOf(tableId);
+        List<Long> jobIds = new ArrayList<>(earlier == null ? List.of() : earlier.jobIds());
+        jobIds.add(jobId);
+        List<CatalogChange> changed = new ArrayList<>(catalogChanges);
+        changed.remove(earlier);
+        changed.add(0, new CatalogChange.CutOver(tableId, jobIds));
+        return new Changes(changed, writeSet, builtIndexes, deferredKeys);
+    }
+
+    public CatalogChange.@Nullable CutOver cutOverOf(long tableId) {
+        for (CatalogChange change : catalogChanges) {
+            if (!(change instanceof CatalogChange.CutOver cutOver)) {
+                break;
+            }
+            if (cutOver.tableId() == tableId) {
+                return cutOver;
+            }
+        }
+        return null;
     }
 
     /** Returns the catalog with the catalog changes applied. */

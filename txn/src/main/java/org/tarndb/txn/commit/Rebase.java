@@ -76,7 +76,7 @@ final class Rebase {
                     && (from == null
                             || own == null
                             || to == null
-                            || changes.writeSet().isTruncated(tableId))) {
+                            || changes.writeSet().hasOwnBase(tableId))) {
                 return null;
             }
             TableVersion merged = from == null || own == null || to == null || from == to

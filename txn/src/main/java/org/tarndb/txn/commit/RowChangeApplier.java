@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -111,6 +112,9 @@ final class RowChangeApplier {
         private final StoreEditor editor;
         private final List<AddedKey> uniqueKeys = new ArrayList<>(0);
 
+        /** The entries that a later change of another row may still have to vacate. */
+        private final List<EntryChange> postponed = new ArrayList<>(0);
+
         IndexUpdate(IndexEntries index) {
             IndexVersion found = before.index(index.index().id());
             if (found == null) {
@@ -132,9 +136,11 @@ final class RowChangeApplier {
             byte[] removed = change.removedKey();
             byte[] written = change.writtenKey();
             if (covered && removed != null) {
-                editor.delete(IndexEntries.join(removed, rowKey));
+                editor.delete(index.entryOf(removed, rowKey));
             }
-            if (covered && written != null) {
+            if (covered && written != null && !index.endsWithRowKey()) {
+                postponed.add(change);
+            } else if (covered && written != null) {
                 editor.change(IndexEntries.join(written, rowKey), change.replaces(), change.value());
             }
             if (written != null && !change.replaces() && index.mustBeUnique(written)) {
@@ -144,6 +150,9 @@ final class RowChangeApplier {
 
         /** Checks the new keys against the index and, during a build, against prepared rows beyond the cursor. */
         IndexVersion finish() {
+            for (EntryChange change : postponed) {
+                editor.change(Objects.requireNonNull(change.writtenKey()), change.replaces(), change.value());
+            }
             SortedStore entries = editor.build();
             for (int i = 0; guard != null && i < uniqueKeys.size(); i++) {
                 AddedKey added = uniqueKeys.get(i);

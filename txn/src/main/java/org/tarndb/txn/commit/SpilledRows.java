@@ -148,17 +148,17 @@ final class SpilledRows {
     }
 
     private UnaryOperator<SortedStore> writeIndex(IndexEntries index, TableVersion before) {
+        IndexVersion existing = indexIn(before, index);
         try (EntryChangeSorter sorter = new EntryChangeSorter(index, changes.size(), sorts, cancellationCheck)) {
             for (Cursor<byte[]> rows = changes.cursor(KeyRange.all()); rows.next(); ) {
                 cancellationCheck.run();
                 byte[] row = rows.value();
                 EntryChange change = EntryChange.of(
                         index, rows.key(), before.rows().get(rows.key()), row == WriteSet.DELETED ? null : row, false);
-                if (change != null) {
+                if (change != null && (index.endsWithRowKey() || existing.cursor().covers(rows.key()))) {
                     sorter.add(rows.key(), change);
                 }
             }
-            IndexVersion existing = indexIn(before, index);
             // An index that covers no rows accepts every key, which recovery relies on. Its build finds the duplicates.
             boolean checked = checksUniqueness && existing.cursor() != BuildCursor.START;
             return sorter.write(existing.cursor(), checked ? new UniqueCheck(index, existing.entries()) : entry -> {});

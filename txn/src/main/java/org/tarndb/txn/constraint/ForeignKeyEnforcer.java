@@ -340,7 +340,7 @@ public final class ForeignKeyEnforcer {
             return;
         }
         ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableId);
-        if (mappingBefore == null || writeSet.isTruncated(tableId)) {
+        if (mappingBefore == null || writeSet.hasOwnBase(tableId)) {
             // The foreign key is this transaction's own, or the removed keys are not in the write set.
             statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARE);
             ForeignKeyMapping locked = lockTables(mapping);

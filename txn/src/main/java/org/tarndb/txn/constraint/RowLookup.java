@@ -105,8 +105,8 @@ record RowLookup(
 
     private void forEachExcept(
             RunningStatement statement, DatabaseVersion version, WriteSet except, Predicate<FoundRow> visitor) {
-        TableVersion found = version.table(table.id());
-        if (found == null || statement.changes().writeSet().isTruncated(table.id())) {
+        TableVersion found = statement.changes().writeSet().baseIn(version, table.id());
+        if (found.rows().isEmpty()) {
             return; // All rows are in the write set.
         }
         SortedStore keys = index == null ? found.rows() : entries(statement, found, index);

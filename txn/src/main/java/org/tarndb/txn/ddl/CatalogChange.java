@@ -1,5 +1,15 @@
 package org.tarndb.txn.ddl;
 
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.storage.codec.RecordCodec;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.catalog.JobDef;
+import java.util.Objects;
+import java.util.Map;
+import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Acl;
@@ -34,6 +44,27 @@ public sealed interface CatalogChange {
     /** Returns the change that removes an object. The caller is responsible for its dependents. */
     static CatalogChange drop(SchemaObject object) {
         return object.kind() == ObjectKind.TABLE ? new DropTable(object.id()) : new DropObject(object.id());
+    }
+
+    /** The stored form of the changes that a job applies at its cut-over. */
+    record Batch(@Stored(1) List<CatalogChange> changes) {}
+
+    static byte[] encode(List<CatalogChange> changes) {
+        ByteWriter writer = new ByteWriter();
+        RecordCodec.write(writer, Batch.class, new Batch(changes));
+        return writer.toBytes();
+    }
+
+    static List<CatalogChange> decode(byte[] bytes) {
+        return RecordCodec.read(new ByteReader(bytes, "changes of a job"), Batch.class).changes;
+    }
+
+    private static TableDef requireTable(Catalog catalog, long tableId) {
+        TableDef table = catalog.table(tableId);
+        if (table == null) {
+            throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot alter a dropped table");
+        }
+        return table;
     }
 
     /** Returns the ID of the affected table, or {@link #NO_TABLE}. */
@@ -345,10 +376,7 @@ public sealed interface CatalogChange {
     record AlterTable(@Stored(1) long tableId, @Stored(2) TableChange change) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            TableDef table = catalog.table(tableId);
-            if (table == null) {
-                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot alter a dropped table");
-            }
+            TableDef table = requireTable(catalog, tableId);
             TableDef changed = change.applyTo(table);
             if (isRewrite()) {
                 ForeignKeyConflicts.requireCompatibleRewrite(catalog, table, changed);
@@ -356,9 +384,67 @@ public sealed interface CatalogChange {
             return catalog.withTable(changed);
         }
 
-        /** Returns whether the table is emptied and then refilled from the transaction's write set. */
+        /** Returns whether the table gets new rows, from the write set or from a job's copy. */
         public boolean isRewrite() {
             return change instanceof TableChange.Rewrite;
+        }
+    }
+
+    /** Registers a job, or changes its settings. */
+    @Stored(40)
+    record PutJob(@Stored(1) long tableId, @Stored(2) JobDef job) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withTable(requireTable(catalog, tableId).withJob(job));
+        }
+    }
+
+    /** Removes a failed or canceled job. */
+    @Stored(41)
+    record DropJob(@Stored(1) long tableId, @Stored(2) long jobId) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            TableDef table = requireTable(catalog, tableId);
+            JobDef job = table.job(jobId);
+            return job == null ? catalog : catalog.withTable(table.withoutJob(job));
+        }
+    }
+
+    /**
+     * Ends the jobs of a table and adopts their stores. It precedes the changes that produce the jobs' target.
+     *
+     * @param jobIds the jobs that these changes rely on, in ascending order
+     */
+    @Stored(42)
+    record CutOver(@Stored(1) long tableId, @Stored(2) List<Long> jobIds) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withTable(requireTable(catalog, tableId).afterJobs(jobIds.get(jobIds.size() - 1)));
+        }
+
+        /** Returns the last job. Throws SCHEMA_CHANGED if the table has lost one of the jobs. */
+        public JobDef lastJobIn(TableDef table) {
+            if (jobIds.stream().anyMatch(id -> table.job(id) == null)) {
+                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "a job on " + table.describe() + " was canceled")
+                        .withHint("Retry the transaction.");
+            }
+            return Objects.requireNonNull(table.job(jobIds.get(jobIds.size() - 1)));
+        }
+
+        /** Returns a table's stores after this change. The job's copy of the rows, if any, must be complete. */
+        public TableVersion applyTo(TableDef table, TableVersion before) {
+            TableVersion after = before.retainIndexes(table.afterJobs(0));
+            for (Map.Entry<Long, Long> store : lastJobIn(table).stores().entrySet()) {
+                IndexVersion task = Objects.requireNonNull(before.index(store.getValue()));
+                if (store.getKey() == tableId) {
+                    after = after.withRows(task.entries());
+                } else if (task.isComplete()) {
+                    after = after.withIndex(new IndexVersion(store.getKey(), task.entries(), BuildCursor.END));
+                } else {
+                    after = after.withIndex(IndexVersion.startBuild(store.getKey())); // Only on a follower.
+                }
+            }
+            return after;
         }
     }
 }

@@ -50,6 +50,14 @@ public final class CatalogLocks {
                 "privileges on " + address.kind().label() + " " + (address.id() == 0 ? address.name() : address.id()));
     }
 
+    /**
+     * Returns the key that DDL shares to add or drop a dependent of an object. A transaction that has deferred its lock
+     * on the object holds this key instead, which excludes such DDL but no writer.
+     */
+    public static LockKey ofDependents(long objectId) {
+        return LockKey.name(DEFINITIONS, "dependents of object " + objectId);
+    }
+
     public static LockKey ofPublication(String publication) {
         return LockKey.name(PUBLICATIONS, publication);
     }

@@ -64,8 +64,16 @@ public sealed interface TableAlteration {
         }
     }
 
-    /** A function from an encoded row to a value of the type, in internal form. */
-    record Using(SqlType type, Function<byte[], @Nullable Object> value) {}
+    /**
+     * A function from an encoded row to a value of the type, in internal form.
+     *
+     * @param sql the expression, from which a job compiles the function again, or null if it is volatile
+     */
+    record Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql) {
+        public Using(SqlType type, Function<byte[], @Nullable Object> value) {
+            this(type, value, null);
+        }
+    }
 
     /** Renames the table or moves it, with its indexes, to another schema. */
     record Rename(ObjectName name) implements TableAlteration {}

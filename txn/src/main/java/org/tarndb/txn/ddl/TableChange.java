@@ -173,7 +173,7 @@ public sealed interface TableChange {
     }
 
     /**
-     * Empties the table and its indexes. The transaction's write set supplies the rewritten rows.
+     * Gives the table a new row format. The transaction's write set or a job's copy supplies the rewritten rows.
      *
      * @param columns the same number of columns as before, possibly with new types
      * @param primaryKey the ordinals of the key columns, or empty

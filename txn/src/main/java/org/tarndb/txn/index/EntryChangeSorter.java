@@ -49,7 +49,7 @@ public final class EntryChangeSorter implements AutoCloseable {
 
     private void add(byte @Nullable [] key, byte[] rowKey, byte operation, byte[] value) {
         if (key != null) {
-            byte[] entry = IndexEntries.join(key, rowKey);
+            byte[] entry = index.entryOf(key, rowKey);
             sorter.add(
                     entry,
                     0,
@@ -63,21 +63,31 @@ public final class EntryChangeSorter implements AutoCloseable {
 
     /**
      * Writes the changes of the rows that the cursor covers, and returns a function that lays them over the index.
+     * Entries that do not end with a row key must have been added only for those rows.
      *
      * @param onAdded receives all new entries in order, whether or not the cursor covers them
      */
     public UnaryOperator<SortedStore> write(BuildCursor cursor, Consumer<byte[]> onAdded) {
         try (StoreLoader layer = space.stores().diskSpace(index).loader(0)) {
-            for (SortedEntries sorted = sorter.sort(); sorted.next(); ) {
+            SortedEntries sorted = sorter.sort();
+            for (boolean more = sorted.next(); more; ) {
                 cancellationCheck.run();
                 byte[] entry = Arrays.copyOfRange(sorted.bytes(), sorted.start(), sorted.end());
                 byte[] tagged = Objects.requireNonNull(sorted.value());
-                if (tagged[0] == ADD) {
+                byte operation = tagged[0];
+                more = sorted.next();
+                if (more && Arrays.equals(entry, 0, entry.length, sorted.bytes(), sorted.start(), sorted.end())) {
+                    // The entry passes from one row to another.
+                    tagged = operation == DELETE ? Objects.requireNonNull(sorted.value()) : tagged;
+                    operation = REPLACE;
+                    more = sorted.next();
+                }
+                if (operation == ADD) {
                     onAdded.accept(entry);
                 }
-                if (cursor == BuildCursor.END || cursor.covers(index.rowKey(entry))) {
+                if (cursor == BuildCursor.END || !index.endsWithRowKey() || cursor.covers(index.rowKey(entry))) {
                     byte[] value = Arrays.copyOfRange(tagged, 1, tagged.length);
-                    switch (tagged[0]) {
+                    switch (operation) {
                         case ADD -> layer.add(entry, value);
                         case REPLACE -> layer.replace(entry, value);
                         default -> layer.delete(entry);

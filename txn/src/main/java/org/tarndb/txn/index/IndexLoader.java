@@ -61,7 +61,7 @@ public final class IndexLoader implements AutoCloseable {
         this.index = index;
         this.changed = changed;
         this.target = space.stores().space(index);
-        this.withValues = index.includedLayout() != null;
+        this.withValues = index.hasValues();
         this.cancellationCheck = cancellationCheck;
         this.memory = space.reserve(rows, sortBytes);
         try {

@@ -1,5 +1,6 @@
 package org.tarndb.txn.index;
 
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.error.TarnException;
 
@@ -29,6 +30,9 @@ public final class UncomputableKeyException extends RuntimeException {
 
     /** Creates the user-facing error, with the SQLSTATE of the expression's error. */
     public static TarnException buildError(IndexEntries index, byte[] rowKey, TarnException reason) {
+        if (index.isTask()) {
+            return RowConversion.inRow(reason, index.table(), rowKey);
+        }
         return new TarnException(
                         reason.code(), "could not create index \"" + index + "\": " + reason.primaryMessage(), reason)
                 .withDetail(

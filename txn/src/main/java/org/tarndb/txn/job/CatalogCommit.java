@@ -1,5 +1,7 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.txn.commit.CommitPipeline;
+import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Function;
 import org.tarndb.storage.journal.JournalRecord;
@@ -19,6 +21,23 @@ final class CatalogCommit implements Preparation {
     /** Creates a commit. If the function throws, nothing is prepared. */
     CatalogCommit(Function<DatabaseVersion, List<CatalogChange>> changesForTip) {
         this.changesForTip = changesForTip;
+    }
+
+    /** Prepares a commit, or returns {@link StepOutcome.Dropped} if the function returns null for the tip. */
+    static StepOutcome prepareIf(
+            CommitPipeline pipeline, Function<DatabaseVersion, @Nullable List<CatalogChange>> changesForTip) {
+        CatalogCommit commit = new CatalogCommit(tip -> {
+            List<CatalogChange> changes = changesForTip.apply(tip);
+            if (changes == null) {
+                throw new StepCommit.AbandonedException(new StepCommit.Cause.Stale());
+            }
+            return changes;
+        });
+        try {
+            return new StepOutcome.Prepared(pipeline.prepare(commit, null));
+        } catch (StepCommit.AbandonedException e) {
+            return new StepOutcome.Dropped();
+        }
     }
 
     @Override

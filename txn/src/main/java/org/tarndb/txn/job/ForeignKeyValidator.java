@@ -16,7 +16,7 @@ import org.tarndb.txn.constraint.ReferenceScan;
 import org.tarndb.txn.ddl.CatalogChange;
 
 /**
- * The operations that validate, activate or remove a foreign key that is added online. Each is a single attempt that
+ * The operations that validate and activate a foreign key that is added online. Each is a single attempt that
  * blocks only for pacing. Not thread-safe.
  *
  * <p>Validation scans one confirmed version in which the key is already enforced, without locks or the commit latch. A
@@ -133,36 +133,11 @@ final class ForeignKeyValidator {
 
     /** Prepares the commit that activates the foreign key. */
     StepOutcome activate() {
-        return prepare((table, key) -> List.of(new CatalogChange.ActivateForeignKey(table.id(), key.id())));
-    }
-
-    /** Prepares the commit that removes the foreign key and any index created for it. */
-    StepOutcome abort() {
-        return prepare((table, key) -> {
-            List<CatalogChange> changes = new ArrayList<>();
-            changes.add(new CatalogChange.DropForeignKey(table.id(), key.id()));
-            IndexDef index = table.index(key.supportingIndexId());
-            if (index != null && index.isOwnedByForeignKey()) {
-                changes.add(new CatalogChange.DropIndex(index));
-            }
-            return changes;
-        });
-    }
-
-    private StepOutcome prepare(BiFunction<TableDef, ForeignKeyDef, List<CatalogChange>> changes) {
-        CatalogCommit commit = new CatalogCommit(tip -> {
-            TableDef table = tip.catalog().table(target.tableId());
-            ForeignKeyDef key = target.find(tip);
-            if (table == null || key == null) {
-                throw new StepCommit.AbandonedException(new StepCommit.Cause.Stale());
-            }
-            return changes.apply(table, key);
-        });
-        try {
-            return new StepOutcome.Prepared(pipeline.prepare(commit, null));
-        } catch (StepCommit.AbandonedException e) {
-            return new StepOutcome.Dropped();
-        }
+        return CatalogCommit.prepareIf(
+                pipeline,
+                tip -> target.existsIn(tip)
+                        ? List.of(new CatalogChange.ActivateForeignKey(target.tableId(), target.keyId()))
+                        : null);
     }
 
     /** The IDs of the foreign key being added and of its referencing table. */

@@ -25,7 +25,7 @@ import org.tarndb.txn.index.UncomputableKeyException;
 import org.tarndb.txn.job.StepTree.Conflict;
 
 /**
- * The operations of an index build: step, activate and abort.
+ * The operations of an index build: step and activate.
  *
  * <p>Each operation is a single attempt that blocks only for pacing; {@link JobWorker} waits for commits and retries.
  * Every attempt reads the build cursor from the tip (the newest prepared version), so a rolled-back step needs no
@@ -243,18 +243,6 @@ final class IndexBuilder {
             return outcome instanceof StepOutcome.Retry
                     ? new StepOutcome.WaitFor(pipeline.tip().csn())
                     : outcome;
-        }
-    }
-
-    /** Prepares the commit that removes the index. */
-    StepOutcome abort() {
-        try {
-            return prepare(new CatalogChange.DropIndex(index), state -> true);
-        } catch (TarnException e) {
-            if (e.code() != ErrorCode.SCHEMA_CHANGED) {
-                throw e;
-            }
-            return new StepOutcome.InUse();
         }
     }
 

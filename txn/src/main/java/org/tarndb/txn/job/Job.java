@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.storage.catalog.JobDef;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +41,14 @@ public final class Job {
     private final CommitPipeline pipeline;
     private final Waits waits;
     private final Clock clock;
-    private final ObjectName table;
-    private final IndexDef index;
-    private final ForeignKeyValidator.@Nullable Target foreignKey;
+    /** The table as the job found it. */
+    private final TableDef table;
+
+    private final JobTarget target;
+
+    /** The index that a {@code REINDEX} builds, or null. */
+    private final @Nullable IndexDef replacement;
+
     private final Instant started;
     private final long startedNanos;
     private final JobPacer pacer;
@@ -59,6 +65,7 @@ public final class Job {
     /** The index options that {@link #follow} last applied. */
     private Map<String, String> followedOptions;
 
+    private volatile boolean resumed;
     private volatile boolean replaced;
     private volatile @Nullable TarnException error;
     private volatile @Nullable FinalMetrics finalMetrics;
@@ -70,66 +77,70 @@ public final class Job {
             Env env,
             Cancellation shutdown,
             TableDef table,
-            IndexDef index,
-            ForeignKeyValidator.@Nullable Target foreignKey) {
+            JobTarget target,
+            Map<String, String> options) {
         this.pipeline = pipeline;
         this.waits = env.waits();
         this.clock = env.clock();
-        this.table = table.name();
-        this.index = index;
-        this.foreignKey = foreignKey;
+        this.table = table;
+        this.target = target;
+        this.replacement = target.kind() == JobKind.REINDEX ? target.indexesIn(table).get(0) : null;
 
         this.started = clock.now();
         this.startedNanos = clock.nanoTime();
         this.pacer = new JobPacer(env, pipeline, progress, shutdown.newChild());
-        this.followedOptions = index.options();
-        pacer.setSettings(JobSettings.of(index.options()));
+        this.followedOptions = options;
+        pacer.setSettings(JobSettings.of(options));
         progress.setListener(this::onProgress);
     }
 
-    /**
-     * Returns the index as it was registered. For a foreign key that uses an existing index, returns a placeholder with
-     * the key's ID and name.
-     */
-    public IndexDef index() {
-        return index;
+    /** Returns the object ID of the index, the foreign key or the {@link JobDef}. */
+    public long id() {
+        return target.id();
     }
 
-    /** Returns the foreign key to validate once the index is complete, or null if the build adds none. */
-    ForeignKeyValidator.@Nullable Target foreignKey() {
-        return foreignKey;
+    public long tableId() {
+        return table.id();
     }
 
-    /** Returns the current name of the index or foreign key, which can be renamed during the build. */
-    public ObjectName indexName() {
-        return new ObjectName(table.schema(), nameIn(pipeline.confirmed()));
+    JobTarget target() {
+        return target;
+    }
+
+    /** Returns the table in a version, or null unless it contains the job's catalog entry. */
+    @Nullable
+    TableDef tableIn(DatabaseVersion version) {
+        return existsIn(version) ? version.catalog().table(table.id()) : null;
+    }
+
+    /** Returns the indexes to build, or none if a version lacks the job. */
+    List<IndexDef> indexesIn(DatabaseVersion version) {
+        TableDef current = tableIn(version);
+        return current == null ? List.of() : target.indexesIn(current);
+    }
+
+    /** Returns the current name of the index, foreign key or table, which can be renamed during the job. */
+    public ObjectName name() {
+        return new ObjectName(table.name().schema(), nameIn(pipeline.confirmed()));
     }
 
     private String nameIn(DatabaseVersion version) {
-        ForeignKeyDef key = foreignKey == null ? null : foreignKey.find(version);
-        BuildState state = foreignKey != null ? null : BuildState.find(version, index);
-        if (key != null) {
-            return key.name();
-        }
-        return state == null ? index.name() : state.definition().name();
+        return target.nameIn(Objects.requireNonNullElse(tableIn(version), table));
     }
 
     public JobKind kind() {
-        return JobKind.of(index);
+        return target.kind();
     }
 
-    /** Returns whether {@code catalog} contains the index or foreign key, in any state. */
+    /** Returns whether a catalog contains the index or foreign key in any state, or the unfinished change. */
     public boolean existsIn(Catalog catalog) {
-        TableDef tableDef = catalog.table(index.tableId());
-        return tableDef != null
-                && (foreignKey == null
-                        ? tableDef.index(index.id()) != null
-                        : tableDef.foreignKey(foreignKey.keyId()) != null);
+        TableDef current = catalog.table(table.id());
+        return current != null && target.existsIn(current);
     }
 
     /** Returns the object's type and name for messages, for example {@code foreign key "f"}. */
     public String describe() {
-        return JobKind.of(index).describe(index);
+        return kind().describe(target.nameIn(table));
     }
 
     JobProgress progress() {
@@ -171,15 +182,15 @@ public final class Job {
     /** Returns the current status. Briefly takes the commit latch if the build is waiting for a commit. */
     public JobStatus status() {
         DatabaseVersion confirmed = pipeline.confirmed();
-        TableDef current = confirmed.catalog().table(index.tableId());
+        TableDef current = confirmed.catalog().table(table.id());
         JobWait wait = progress.currentWait();
         return new JobStatus(
-                index.id(),
+                id(),
                 nameIn(confirmed),
-                index.tableId(),
-                current == null ? table : current.name(),
-                JobKind.of(index),
-                index.unique(),
+                table.id(),
+                (current == null ? table : current).name(),
+                kind(),
+                target instanceof JobTarget.Index built && built.index().unique(),
                 isPaused() ? JobPhase.PAUSED : progress.phase(),
                 metrics(),
                 wait == null ? null : wait.reason(),
@@ -216,7 +227,9 @@ public final class Job {
         if (rows != null) {
             return rows;
         }
-        BuildState state = BuildState.find(pipeline.confirmed(), index);
+        DatabaseVersion confirmed = pipeline.confirmed();
+        List<IndexDef> indexes = indexesIn(confirmed);
+        BuildState state = indexes.size() == 1 ? BuildState.find(confirmed, indexes.get(0)) : null;
         long total = tableRowCount();
         return new JobProgress.Rows(
                 state == null || state.isActive()
@@ -226,7 +239,7 @@ public final class Job {
     }
 
     private long tableRowCount() {
-        TableVersion version = pipeline.confirmed().table(index.tableId());
+        TableVersion version = pipeline.confirmed().table(table.id());
         return version == null ? 0 : version.rows().size();
     }
 
@@ -267,13 +280,22 @@ public final class Job {
      *     changes; an exception from it ends the wait but not the build
      */
     public void await(Cancellation waitCancellation, Consumer<JobStatus> listener) {
+        await(waitCancellation, listener, false);
+    }
+
+    /** Waits like {@link #await(Cancellation, Consumer)} until a provisional job needs only its cut-over. */
+    public void awaitReady(Cancellation waitCancellation, Consumer<JobStatus> listener) {
+        await(waitCancellation, listener, true);
+    }
+
+    private void await(Cancellation waitCancellation, Consumer<JobStatus> listener, boolean untilReady) {
         Waiter waiter = new Waiter();
         waiters.add(waiter);
         try (Cancellation.Registration registration = waitCancellation.onCancel(waiter::wake)) {
             Milestone last = null;
             while (true) {
                 Signal wakeup = waiter.arm();
-                boolean finished = ended.isSet();
+                boolean finished = ended.isSet() || (untilReady && progress.phase() == JobPhase.READY);
                 Milestone now = milestone();
                 if (!now.equals(last)) {
                     last = now;
@@ -382,21 +404,21 @@ public final class Job {
      *     {@code DATABASE_CLOSED}, {@code COMMIT_ROLLED_BACK}, or {@code OUTCOME_UNKNOWN} if the wait ends early
      */
     public void alter(UnaryOperator<JobSettings> change, Cancellation waitCancellation) {
-        if (foreignKey != null && !isIndexBuilding()) {
+        if (kind() == JobKind.FOREIGN_KEY && optionsIn(pipeline.tip()) == null) {
             apply(change.apply(pacer.settings())); // Only an index that is being built can store settings.
             return;
         }
         AtomicReference<JobSettings> changed = new AtomicReference<>();
         CatalogCommit preparation = new CatalogCommit(tip -> {
-            BuildState state = BuildState.find(tip, index);
-            if (state == null || state.isActive()) {
+            TableDef current = tableIn(tip);
+            Map<String, String> options = optionsIn(tip);
+            if (current == null || options == null) {
                 throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, describe() + " is not being built")
-                        .withDetail(state == null ? "The object no longer exists." : "The build is complete.");
+                        .withDetail(current == null && !isDoneIn(tip) ? "The object no longer exists." : "The build is complete.");
             }
-            JobSettings settings =
-                    change.apply(JobSettings.of(state.definition().options()));
+            JobSettings settings = change.apply(JobSettings.of(options));
             changed.set(settings);
-            return List.of(new CatalogChange.SetIndexOptions(index.tableId(), index.id(), settings.toOptions()));
+            return List.of(target.setOptions(current, settings.toOptions()));
         });
         PendingCommit commit;
         do {
@@ -411,9 +433,9 @@ public final class Job {
         commit.awaitConfirmed(waits);
     }
 
-    private boolean isIndexBuilding() {
-        BuildState state = BuildState.find(pipeline.tip(), index);
-        return state != null && !state.isActive();
+    private @Nullable Map<String, String> optionsIn(DatabaseVersion version) {
+        TableDef current = tableIn(version);
+        return current == null ? null : target.optionsIn(current);
     }
 
     private void apply(JobSettings changed) {
@@ -448,22 +470,27 @@ public final class Job {
      * from the catalog, which must not be mistaken for a drop.
      */
     private boolean hasOriginal(DatabaseVersion version) {
-        TableDef tableDef = version.catalog().table(index.tableId());
-        return index.isReplacement() && tableDef != null && tableDef.index(index.replaces()) != null;
+        TableDef tableDef = version.catalog().table(table.id());
+        return replacement != null && tableDef != null && tableDef.index(replacement.replaces()) != null;
     }
 
     /** Handles a confirmed change of the catalog. Requires the commit latch. */
     void onCatalogChanged(DatabaseVersion before, DatabaseVersion after) {
-        BuildState copy = index.isReplacement() && !existsIn(after) ? BuildState.find(before, index) : null;
-        TableVersion tableVersion = after.table(index.tableId());
-        IndexVersion original = tableVersion == null ? null : tableVersion.index(index.replaces());
-        if (copy != null && original != null && original != copy.tableVersion().index(index.replaces())) {
+        BuildState copy = replacement != null && !existsIn(after) ? BuildState.find(before, replacement) : null;
+        TableVersion tableVersion = after.table(table.id());
+        if (replacement != null && copy != null && tableVersion != null) {
+            IndexVersion original = tableVersion.index(replacement.replaces());
+            if (original != null && original != copy.tableVersion().index(replacement.replaces())) {
+                replaced = true;
+            }
+        }
+        if (kind() == JobKind.ALTER_TABLE && isDoneIn(after)) {
             replaced = true;
         }
         cancelIfDropped(after);
     }
 
-    /** Returns whether a {@code REINDEX} has swapped in its entries, which cannot be undone. */
+    /** Returns whether a {@code REINDEX} or a cut-over has swapped in its stores, which cannot be undone. */
     boolean isReplaced() {
         pipeline.underLatch(() -> {}); // A confirmed version becomes visible before its listeners have run.
         return replaced;
@@ -471,20 +498,32 @@ public final class Job {
 
     /** Applies settings that arrived through the log, and has the build thread reexamine the catalog and its role. */
     void follow(DatabaseVersion confirmed) {
-        BuildState state = BuildState.find(confirmed, index);
+        Map<String, String> options = optionsIn(confirmed);
         // Validation keeps the settings of its supporting index, but a node that lags must not stay throttled.
-        if (state == null
-                ? foreignKey == null
-                : !state.isActive() || !state.index().isComplete() || !pipeline.isLeader()) {
-            Map<String, String> options = state == null || state.isActive()
-                    ? Map.of()
-                    : state.definition().options();
-            if (!options.equals(followedOptions)) {
-                followedOptions = options;
-                apply(JobSettings.of(options));
-            }
+        if (options == null
+                && (kind() != JobKind.FOREIGN_KEY || confirmed.hasIncompleteIndexes() || !pipeline.isLeader())) {
+            options = Map.of();
         }
+        if (options != null && !options.equals(followedOptions)) {
+            followedOptions = options;
+            apply(JobSettings.of(options));
+        }
+        cancelIfOrphaned();
         pacer.wake();
+    }
+
+    /** Marks a job that this node has found in the catalog rather than registered. */
+    void setResumed() {
+        resumed = true;
+        progress.setPhase(JobPhase.SCANNING);
+        cancelIfOrphaned();
+    }
+
+    /** Cancels a provisional job whose transaction was ended by a crash or a leader change. */
+    private void cancelIfOrphaned() {
+        if (resumed && target instanceof JobTarget.Alteration change && change.job().isProvisional() && pipeline.isLeader()) {
+            cancel("its transaction has ended");
+        }
     }
 
     /** Shows an error in the status while the build thread waits to try again. */
@@ -499,19 +538,20 @@ public final class Job {
 
     NodeProgress nodeProgress(String node) {
         JobProgress.Rows rows = rows();
+        long builtId = progress.builtIndexId();
         return new NodeProgress(
                 node,
-                index.id(),
+                id(),
                 isPaused() ? JobPhase.PAUSED : progress.phase(),
                 rows.done(),
                 rows.total(),
-                progress.isBuilt());
+                builtId > 0 && indexesIn(pipeline.confirmed()).stream().allMatch(index -> index.id() <= builtId),
+ builtId);
     }
 
-    boolean isActiveIn(DatabaseVersion version) {
-        ForeignKeyDef key = foreignKey == null ? null : foreignKey.find(version);
-        BuildState state = foreignKey != null ? null : BuildState.find(version, index);
-        return key != null ? key.isActive() : state != null && state.isActive();
+    boolean isDoneIn(DatabaseVersion version) {
+        TableDef current = version.catalog().table(table.id());
+        return current != null && target.isDoneIn(current);
     }
 
     TarnException droppedError() {
@@ -525,7 +565,7 @@ public final class Job {
     }
 
     boolean existsIn(DatabaseVersion version) {
-        return foreignKey != null ? foreignKey.existsIn(version) : BuildState.find(version, index) != null;
+        return existsIn(version.catalog());
     }
 
     void end(JobPhase phase, @Nullable TarnException failure) {

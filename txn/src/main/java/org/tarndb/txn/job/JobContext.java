@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.txn.statement.TransactionContext;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.txn.cluster.Peers;
@@ -13,9 +14,19 @@ import org.tarndb.txn.recovery.Checkpointer;
  * @param checkpointer makes the progress of builds durable; null for a database without files
  */
 public record JobContext(
-        CommitPipeline pipeline,
-        Env env,
+        TransactionContext transactions,
         JobOptions options,
-        SortSpace sorts,
         @Nullable Checkpointer checkpointer,
-        Peers peers) {}
+        Peers peers) {
+    CommitPipeline pipeline() {
+        return transactions.pipeline;
+    }
+
+    Env env() {
+        return transactions.env;
+    }
+
+    SortSpace sorts() {
+        return transactions.sorts;
+    }
+}

@@ -1,32 +1,23 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.storage.catalog.IndexDef;
-
-/** The kind of object that an online build creates. */
+/** The kind of change that a job makes. */
 public enum JobKind {
     INDEX,
     /** Replacement entries for an existing index. */
     REINDEX,
     UNIQUE_CONSTRAINT,
-    FOREIGN_KEY;
+    FOREIGN_KEY,
+    /** A change that takes effect in a cut-over. */
+    ALTER_TABLE;
 
-    /** Returns the object's type and name for messages, for example {@code foreign key "f"}. */
-    String describe(IndexDef index) {
+    /** Returns the type and name of a job's object for messages, for example {@code foreign key "f"}. */
+    String describe(String name) {
         String type = switch (this) {
             case INDEX, REINDEX -> "index";
             case UNIQUE_CONSTRAINT -> "constraint";
             case FOREIGN_KEY -> "foreign key";
+            case ALTER_TABLE -> "online change";
         };
-        return type + " \"" + index.name() + "\"";
-    }
-
-    static JobKind of(IndexDef index) {
-        if (index.isReplacement()) {
-            return REINDEX;
-        }
-        if (!index.constraint()) {
-            return INDEX;
-        }
-        return index.unique() ? UNIQUE_CONSTRAINT : FOREIGN_KEY;
+        return type + " \"" + name + "\"";
     }
 }

@@ -147,6 +147,14 @@ class JobPacer implements RowGate {
         return lastSeenCsn != previousCsn || pipeline.activeTransactionCount() > 0;
     }
 
+    /** Starts the zero-based part of a job that scans the table several times. */
+    void startTask(int number, int count) {
+        initialRows = -1;
+        rowsScanned = 0;
+        scanLimitNanos = MAX_SCAN_NANOS;
+        progress.startTask(number, count);
+    }
+
     /** Starts pacing the scan of a version with {@code rowsTotal} rows, of which {@code rowsBefore} are done. */
     void startScan(long rowsBefore, long rowsTotal) {
         this.rowsBefore = rowsBefore;

@@ -14,8 +14,10 @@ public enum JobPhase {
     WAITING_FOR_DUPLICATE,
     /** Checking existing rows against a foreign key, which is already enforced for new commits. */
     VALIDATING,
-    /** Committing the catalog change that activates the index or foreign key. */
+    /** Committing the catalog change that activates the index or foreign key, or that is the cut-over. */
     ACTIVATING,
+    /** Waiting for the transaction of a provisional job to commit. */
+    READY,
     PAUSED,
     DONE,
     FAILED,

@@ -18,7 +18,9 @@ final class JobProgress {
     private volatile int rounds;
     private volatile int latchSharePercent;
     private volatile long spilledBytes;
-    private volatile boolean built;
+    private volatile long builtIndexId;
+    private int task;
+    private int taskCount = 1;
     private volatile @Nullable Runnable listener;
 
     /**
@@ -35,13 +37,24 @@ final class JobProgress {
         }
     }
 
-    /** Returns whether the local entries are complete, confirmed and as durable as the engine requires. */
-    boolean isBuilt() {
-        return built;
+    /** Returns the last index whose local entries are complete, confirmed and as durable as the engine requires. */
+    long builtIndexId() {
+        return builtIndexId;
     }
 
-    void setBuilt(boolean isBuilt) {
-        built = isBuilt;
+    boolean isBuilt(long indexId) {
+        return builtIndexId >= indexId;
+    }
+
+    /** Records the state of an index. A job builds its indexes in the order of their IDs. */
+    void setBuilt(long indexId, boolean isBuilt) {
+        builtIndexId = isBuilt ? Math.max(builtIndexId, indexId) : Math.min(builtIndexId, indexId - 1);
+    }
+
+    /** Makes the following scan count as one of several equal parts of the job. */
+    void startTask(int number, int count) {
+        task = number;
+        taskCount = count;
     }
 
     JobPhase phase() {
@@ -74,7 +87,8 @@ final class JobProgress {
         return rows;
     }
 
-    void setRows(long done, long total, long nowNanos) {
+    void setRows(long scanned, long total, long nowNanos) {
+        long done = (task * total + scanned) / taskCount;
         rowsPerSecond = meter.update(done, nowNanos);
         rows = new Rows(done, total);
         notifyListener();

@@ -23,6 +23,10 @@ public record JobWait(Reason reason, long csn) {
         REMOVAL,
         /** A prepared transaction drops the index, its table or one of its columns. */
         DROP,
+        /** The cut-over waits for the transactions that are writing to its tables. */
+        LOCK,
+        /** A provisional job waits for its transaction to end. */
+        COMMIT,
         /** The build is paused. */
         RESUME,
         /** The scan has reached {@code max_rows_per_second}. */

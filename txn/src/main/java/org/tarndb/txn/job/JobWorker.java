@@ -1,5 +1,9 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.IndexDef;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -34,10 +38,6 @@ final class JobWorker implements Runnable {
     private final CommitPipeline pipeline;
     private final Env env;
     private final Job build;
-    private final IndexBuilder builder;
-    /** Null unless the build adds a foreign key. */
-    private final @Nullable ForeignKeyValidator foreignKeyValidator;
-
     private final JobProgress progress;
     /** Canceled when the database closes. The build then stays in the catalog and resumes at the next open. */
     private final Cancellation shutdown;
@@ -51,14 +51,7 @@ final class JobWorker implements Runnable {
         this.build = build;
         this.progress = build.progress();
         this.shutdown = shutdown;
-        JobPacer pacer = build.pacer();
-        this.stop = pacer.cancellation();
-        ForeignKeyValidator.Target foreignKey = build.foreignKey();
-        this.builder = new IndexBuilder(
-                pipeline, build.index(), progress, context.options(), context.sorts(), env.clock(), pacer);
-        this.foreignKeyValidator = foreignKey == null
-                ? null
-                : new ForeignKeyValidator(pipeline, context.sorts().stores(), foreignKey, pacer);
+        this.stop = build.pacer().cancellation();
     }
 
     @Override
@@ -72,6 +65,7 @@ final class JobWorker implements Runnable {
         } catch (RuntimeException | Error e) {
             end(asBuildError(e));
         }
+        releaseStores();
     }
 
     private TarnException asBuildError(Throwable cause) {
@@ -83,10 +77,15 @@ final class JobWorker implements Runnable {
 
     /** Runs the build to its end. Returns false after an error that does not entitle this node to end the build. */
     private boolean attempt() {
-        ForeignKeyValidator validator = foreignKeyValidator;
         try {
-            buildIndex();
-            while (validator != null && !validate(validator)) {
+            stop.throwIfCancelled();
+            buildIndexes();
+            List<Long> keyIds = build.target().foreignKeyIds();
+            for (int i = 0; i < keyIds.size(); i++) {
+                startTask(keyIds.size() - i);
+                validate(keyIds.get(i));
+            }
+            while (build.target() instanceof JobTarget.Alteration change && !cutOver(change.job())) {
                 stop.throwIfCancelled();
             }
             return true;
@@ -99,34 +98,105 @@ final class JobWorker implements Runnable {
                 build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
             } else if (pipeline.isLeader()
                     && pipeline.writeError() == null
-                    && !build.isActiveIn(pipeline.confirmed())) {
+                    && !build.isDoneIn(pipeline.confirmed())) {
                 throw e;
             } else {
                 LOGGER.log(System.Logger.Level.DEBUG, "Retrying the local build of " + build.describe(), e);
                 build.retryAfter(e, RETRY_NANOS);
             }
             return false;
-        } finally {
-            if (validator != null) {
-                validator.reset();
+        }
+    }
+
+    /** Starts a scan that is followed by {@code remaining - 1} others. A new foreign key reports each scan in full. */
+    private void startTask(int remaining) {
+        if (build.kind() == JobKind.ALTER_TABLE) {
+            int count = Math.max(remaining, build.indexesIn(pipeline.confirmed()).size() + build.target().foreignKeyIds().size());
+            build.pacer().startTask(count - remaining, count);
+        }
+    }
+
+    private void buildIndexes() {
+        List<IndexDef> indexes = build.target() instanceof JobTarget.Index only
+                ? List.of(only.index())
+                : build.indexesIn(pipeline.confirmed());
+        for (int i = 0; i < indexes.size(); i++) {
+            IndexDef index = indexes.get(i);
+            BuildState state = BuildState.find(pipeline.confirmed(), index);
+            if (state != null && state.isActive() && state.index().isComplete()) {
+                progress.setBuilt(index.id(), true);
+            } else {
+                startTask(indexes.size() - i + build.target().foreignKeyIds().size());
+                buildIndex(index);
             }
         }
     }
 
-    private void buildIndex() {
-        ForeignKeyValidator.Target foreignKey = build.foreignKey();
-        ForeignKeyDef key = foreignKey == null ? null : foreignKey.find(pipeline.confirmed());
-        BuildState state = BuildState.find(pipeline.confirmed(), build.index());
-        if (key != null && key.isEnforced() && (state == null || state.index().isComplete())) {
-            return; // The supporting index is already complete.
-        }
+    private void buildIndex(IndexDef index) {
+        IndexBuilder builder = new IndexBuilder(
+                pipeline, index, progress, context.options(), context.sorts(), env.clock(), build.pacer());
         progress.setPhase(JobPhase.SCANNING);
-        while (!advance()) {
+        while (!advance(builder, index)) {
             stop.throwIfCancelled();
         }
     }
 
-    /** Advances foreign key validation. Returns true once the key's activation is confirmed. */
+    private void validate(long keyId) {
+        ForeignKeyValidator validator = new ForeignKeyValidator(
+                pipeline, context.sorts().stores(), new ForeignKeyValidator.Target(build.tableId(), keyId), build.pacer());
+        try {
+            while (!validate(validator)) {
+                stop.throwIfCancelled();
+            }
+        } finally {
+            validator.reset();
+        }
+    }
+
+    /** Attempts the cut-over, or waits for the transaction or the node that does. Returns true once it is confirmed. */
+    private boolean cutOver(JobDef job) {
+        if (!build.existsIn(pipeline.tip())) {
+            awaitDecided(JobWait.Reason.DROP, pipeline.tip().csn());
+            if (build.isDoneIn(pipeline.confirmed())) {
+                return true;
+            }
+            requireNotDropped();
+        }
+        if (!pipeline.isLeader()) {
+            buildIndexes(); // Installing another node's checkpoint can move a cursor back.
+            build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
+            return false;
+        }
+        if (job.isProvisional()) {
+            progress.setPhase(JobPhase.READY);
+            build.pacer().idle(JobWait.Reason.COMMIT, RETRY_NANOS);
+            return false;
+        }
+        build.pacer().awaitResume();
+        progress.setPhase(JobPhase.ACTIVATING);
+        StepOutcome outcome;
+        try (CutOver cutOver = new CutOver(context.transactions(), job)) {
+            progress.startWait(JobWait.Reason.LOCK, JobWait.NO_CSN);
+            cutOver.lock(stop);
+            outcome = build.pacer().isPaused() ? new StepOutcome.Retry() : cutOver.prepare();
+        } finally {
+            progress.endWait();
+        }
+        return outcome instanceof StepOutcome.Prepared prepared && awaitActivation(prepared.commit());
+    }
+
+    /** Has the stores that a cut-over or a removal has left behind deleted. */
+    private void releaseStores() {
+        if (build.kind() == JobKind.ALTER_TABLE && !shutdown.isCancelled()) {
+            Checkpointer checkpointer = context.checkpointer();
+            if (checkpointer != null) {
+                checkpointer.requestCheckpoint();
+            }
+            context.transactions().afterCommit();
+        }
+    }
+
+    /** Advances foreign key validation. Returns true once it is complete and, for a key of its own job, confirmed. */
     private boolean validate(ForeignKeyValidator validator) {
         if (build.pacer().isPaused()) {
             validator.reset();
@@ -134,16 +204,19 @@ final class JobWorker implements Runnable {
         build.pacer().awaitResume();
         progress.setPhase(JobPhase.VALIDATING);
         DatabaseVersion confirmed = pipeline.confirmed();
-        if (build.isActiveIn(confirmed)) {
+        if (build.isDoneIn(confirmed)) {
             return true;
         }
         if (pipeline.isReplicated() && (!pipeline.isLeader() || confirmed.hasIncompleteIndexes())) {
             validator.reset();
-            buildIndex(); // Installing another node's checkpoint can move the cursor back.
+            buildIndexes(); // Installing another node's checkpoint can move the cursor back.
             build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
             return false;
         }
         StepOutcome outcome = validator.validate();
+        if (outcome instanceof StepOutcome.Complete && build.kind() == JobKind.ALTER_TABLE) {
+            return true;
+        }
         while (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(JobPhase.ACTIVATING);
             outcome = validator.activate();
@@ -165,20 +238,20 @@ final class JobWorker implements Runnable {
     }
 
     /** Runs a step, or activates the index if it is complete. Returns true once the activation is confirmed. */
-    private boolean advance() {
+    private boolean advance(IndexBuilder builder, IndexDef index) {
         build.pacer().awaitResume();
-        StepOutcome outcome = step();
+        StepOutcome outcome = step(builder, index);
         if (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(JobPhase.ACTIVATING);
-            if (!finalizeEntries()) {
+            if (!finalizeEntries(index)) {
                 return false;
             }
             if (pipeline.isReplicated()) {
-                BuildState state = BuildState.find(pipeline.confirmed(), build.index());
+                BuildState state = BuildState.find(pipeline.confirmed(), index);
                 if (state != null && state.isActive()) {
                     return true;
                 }
-                if (!awaitQuorum()) {
+                if (!awaitQuorum(index)) {
                     return false;
                 }
             }
@@ -203,11 +276,11 @@ final class JobWorker implements Runnable {
     }
 
     /** Runs a step and, unless it is the last, has a checkpoint store it so that a restart continues from there. */
-    private StepOutcome step() {
+    private StepOutcome step(IndexBuilder builder, IndexDef index) {
         Checkpointer checkpointer = context.checkpointer();
-        BuildState before = BuildState.find(pipeline.tip(), build.index());
+        BuildState before = BuildState.find(pipeline.tip(), index);
         if (before != null && !before.index().isComplete()) {
-            progress.setBuilt(false);
+            progress.setBuilt(index.id(), false);
         }
         if (checkpointer == null || before == null) {
             return builder.step();
@@ -216,15 +289,15 @@ final class JobWorker implements Runnable {
                 .limitScan(context.sorts().stores().space(before.table()).isOnDisk() ? SAVE_NANOS : MEMORY_SAVE_NANOS);
         StepOutcome outcome = builder.step();
         if (outcome instanceof StepOutcome.Prepared prepared
-                && !isCompleteIn(prepared.commit().version())) {
+                && !isCompleteIn(prepared.commit().version(), index)) {
             await(JobWait.Reason.CHECKPOINT, prepared.commit(), stop);
             checkpointer.requestCheckpoint();
         }
         return outcome;
     }
 
-    private boolean isCompleteIn(DatabaseVersion version) {
-        BuildState state = BuildState.find(version, build.index());
+    private static boolean isCompleteIn(DatabaseVersion version, IndexDef index) {
+        BuildState state = BuildState.find(version, index);
         return state != null && state.index().isComplete();
     }
 
@@ -233,19 +306,19 @@ final class JobWorker implements Runnable {
      *
      * @return false if the last step was rolled back
      */
-    private boolean finalizeEntries() {
-        BuildState state = BuildState.find(pipeline.tip(), build.index());
+    private boolean finalizeEntries(IndexDef index) {
+        BuildState state = BuildState.find(pipeline.tip(), index);
         Checkpointer checkpointer = state != null && state.rows().hasRuns() ? context.checkpointer() : null;
-        if (!progress.isBuilt() && (checkpointer != null || pipeline.isReplicated())) {
+        if (!progress.isBuilt(index.id()) && (checkpointer != null || pipeline.isReplicated())) {
             awaitDecided(JobWait.Reason.CHECKPOINT, pipeline.tip().csn());
-            if (!isCompleteIn(pipeline.confirmed())) {
+            if (!isCompleteIn(pipeline.confirmed(), index)) {
                 return false;
             }
             if (checkpointer != null) {
                 checkpoint(checkpointer);
             }
         }
-        progress.setBuilt(true);
+        progress.setBuilt(index.id(), true);
         return true;
     }
 
@@ -259,9 +332,9 @@ final class JobWorker implements Runnable {
     }
 
     /** Returns true if this node leads and a majority has built the index. Otherwise waits briefly and returns false. */
-    private boolean awaitQuorum() {
+    private boolean awaitQuorum(IndexDef index) {
         long others = NodeProgress.of(context.peers()).stream()
-                .filter(node -> node.indexId() == build.index().id() && node.built())
+                .filter(node -> node.indexId() == build.id() && node.builtIndexId() >= index.id())
                 .count();
         boolean leader = pipeline.isLeader();
         if (leader && others + 1 >= context.peers().majority()) {
@@ -345,25 +418,39 @@ final class JobWorker implements Runnable {
      * @return false if the index must stay because it is active, and a foreign key or another node depends on it
      */
     private boolean remove() {
-        ForeignKeyValidator validator = foreignKeyValidator;
         while (true) {
-            if (pipeline.isReplicated() && build.isActiveIn(pipeline.confirmed())) {
+            if (pipeline.isReplicated() && build.isDoneIn(pipeline.confirmed())) {
                 return false;
             }
             if (pipeline.isReplicated() && !pipeline.isLeader()) {
                 return true; // Only the leader can remove it.
             }
-            StepOutcome outcome = validator == null ? builder.abort() : validator.abort();
+            StepOutcome outcome = prepareRemoval();
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 await(JobWait.Reason.REMOVAL, prepared.commit(), shutdown);
                 if (prepared.commit().isConfirmed()) {
                     return true;
                 }
-            } else if (outcome instanceof StepOutcome.InUse && isActive()) {
+            } else if (outcome instanceof StepOutcome.Retry && isActive()) {
                 return false;
             } else if (outcome instanceof StepOutcome.Dropped && awaitDropped()) {
                 return true;
             }
+        }
+    }
+
+    /** Returns {@link StepOutcome.Retry} if a foreign key that was added after the activation depends on the index. */
+    private StepOutcome prepareRemoval() {
+        try {
+            return CatalogCommit.prepareIf(pipeline, tip -> {
+                TableDef table = build.tableIn(tip);
+                return table == null ? null : build.target().removalFrom(table);
+            });
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.SCHEMA_CHANGED) {
+                throw e;
+            }
+            return new StepOutcome.Retry();
         }
     }
 
@@ -377,8 +464,7 @@ final class JobWorker implements Runnable {
             await(JobWait.Reason.REMOVAL, pending, shutdown);
             return false;
         }
-        BuildState state = BuildState.find(pipeline.confirmed(), build.index());
-        return state != null && state.isActive();
+        return build.isDoneIn(pipeline.confirmed());
     }
 
     /** Waits for pending commits, since a prepared drop can roll back, and returns whether the object is gone. */

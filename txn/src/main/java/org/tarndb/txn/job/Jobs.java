@@ -1,5 +1,9 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.txn.commit.ActiveTransaction;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.storage.catalog.JobDef;
+import java.util.Objects;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -67,15 +71,14 @@ public final class Jobs implements AutoCloseable {
     /**
      * Creates a manager. Call {@link #resumeAll} to continue unfinished builds.
      *
-     * @param objectIds the source of IDs for new indexes and foreign keys
      * @param running the registry that the commit pipeline notifies of each confirmed version
      */
-    public Jobs(JobContext context, LockTable locks, LongSupplier objectIds, RunningJobs running) {
+    public Jobs(JobContext context, RunningJobs running) {
         this.context = context;
         this.pipeline = context.pipeline();
-        this.locks = locks;
+        this.locks = context.transactions().locks;
         this.env = context.env();
-        this.objectIds = objectIds;
+        this.objectIds = context.transactions()::nextObjectId;
         this.running = running;
     }
 
@@ -121,29 +124,35 @@ public final class Jobs implements AutoCloseable {
         // Read before the catalog, so that a build that is just ending is not started again.
         Set<Long> started = builds.values().stream()
                 .filter(build -> !build.isEnded())
-                .map(build -> build.index().id())
+                .map(build -> build.id())
                 .collect(Collectors.toCollection(HashSet::new));
         Catalog catalog = pipeline.confirmed().usableCatalog();
         for (TableDef table : catalog.tables()) {
-            for (ForeignKeyDef key : table.foreignKeys()) {
-                IndexDef index = Registration.OfForeignKey.indexOrPlaceholder(table, key);
-                if (!key.isActive() && started.add(index.id())) {
-                    resume(table, index, new ForeignKeyValidator.Target(table.id(), key.id()));
-                }
-            }
-            for (IndexDef index : table.indexes()) {
-                if (!index.isActive() && started.add(index.id())) {
-                    resume(table, index, null);
+            for (JobTarget target : unfinished(table)) {
+                if (started.add(target.id())) {
+                    Job build = new Job(
+                            pipeline, env, shutdown, table, target, Objects.requireNonNullElse(target.optionsIn(table), Map.of()));
+                    build.setResumed();
+                    launch(build);
                 }
             }
         }
     }
 
-    private void resume(TableDef table, IndexDef index, ForeignKeyValidator.@Nullable Target foreignKey) {
-        Job build = new Job(pipeline, env, shutdown, table, index, foreignKey);
-        build.progress().setPhase(JobPhase.SCANNING);
-
-        launch(build);
+    private static List<JobTarget> unfinished(TableDef table) {
+        List<JobTarget> targets = new ArrayList<>();
+        table.jobs().forEach(job -> targets.add(new JobTarget.Alteration(job)));
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (!key.isActive() && targets.stream().noneMatch(target -> target.foreignKeyIds().contains(key.id()))) {
+                targets.add(new JobTarget.ForeignKey(key.id(), key.name()));
+            }
+        }
+        for (IndexDef index : table.indexes()) {
+            if (!index.isActive() && targets.stream().noneMatch(target -> target.indexesIn(table).contains(index))) {
+                targets.add(new JobTarget.Index(index));
+            }
+        }
+        return targets;
     }
 
     /**
@@ -207,6 +216,17 @@ public final class Jobs implements AutoCloseable {
         return start(new Registration.OfReindex(table, index, objectIds.getAsLong(), options), cancellation);
     }
 
+    /**
+     * Registers and starts a change of a table. The calling transaction holds the locks that exclude other DDL.
+     *
+     * @param foreignKeys the changes that add the job's temporary foreign keys
+     * @throws TarnException an error of {@link #start(TableDef, IndexSpec, Cancellation)}
+     */
+    public Job startAlteration(
+            TableDef table, JobDef job, List<CatalogChange> foreignKeys, Cancellation cancellation) {
+        return start(new Registration.OfAlteration(table, job, foreignKeys), cancellation);
+    }
+
     private Job start(Registration registration, Cancellation cancellation) {
         LockOwner owner =
                 new RegistrationOwner(objectIds.getAsLong(), env.clock().nanoTime(), registration);
@@ -216,7 +236,7 @@ public final class Jobs implements AutoCloseable {
                 if (!locks.tryAcquire(owner, name, LockMode.EXCLUSIVE)) {
                     throw new TarnException(
                                     ErrorCode.OBJECT_IN_USE,
-                                    "name \"" + registration.index().name() + "\" is in use by another transaction")
+                                    "name \"" + registration.name() + "\" is in use by another transaction")
                             .withDetail("The transaction is creating, renaming or dropping an object with this name.")
                             .withHint("Retry after that transaction ends.");
                 }
@@ -256,7 +276,10 @@ public final class Jobs implements AutoCloseable {
         Job build = null;
         do {
             commit = prepareAttempt(registration, build, cancellation);
-            build = handleFor(registration, build);
+            if (build == null) { // A retry keeps the handle, which other sessions may already have used.
+                build = new Job(
+                        pipeline, env, shutdown, registration.plannedTable(), registration.target(), registration.options());
+            }
             track(build);
             awaitDecided(build, commit, cancellation);
         } while (commit.isCascadingRollback() && pipeline.writeError() == null);
@@ -286,31 +309,6 @@ public final class Jobs implements AutoCloseable {
             }
             throw e;
         }
-    }
-
-    /**
-     * Returns the handle for a prepared registration. A retry reuses the previous handle if the index is the same,
-     * because other sessions may already be waiting on it or have canceled it.
-     */
-    private Job handleFor(Registration registration, @Nullable Job previous) {
-        if (previous != null && previous.index().equals(registration.index())) {
-            return previous;
-        }
-        Job build = new Job(
-                pipeline, env, shutdown, registration.plannedTable(), registration.index(), registration.foreignKey());
-        if (previous != null) { // The rollback changed which index supports the foreign key.
-            TarnException canceled = previous.cancellation().reason();
-            if (canceled != null) {
-                build.cancellation().cancel(canceled);
-            }
-            previous.end(
-                    JobPhase.CANCELED,
-                    new TarnException(
-                            ErrorCode.COMMIT_ROLLED_BACK,
-                            "registration of " + previous.describe()
-                                    + " was rolled back and retried with a different index"));
-        }
-        return build;
     }
 
     /**
@@ -350,7 +348,7 @@ public final class Jobs implements AutoCloseable {
     private void track(Job build) {
         lock.lock();
         try {
-            builds.put(build.index().id(), build);
+            builds.put(build.id(), build);
             trimHistory();
         } finally {
             lock.unlock();
@@ -371,7 +369,7 @@ public final class Jobs implements AutoCloseable {
             threads.removeIf(thread -> thread.ended().isSet());
             JobWorker worker = worker(build);
             try {
-                threads.add(env.threads().start("tarn-build-" + build.index().name(), worker));
+                threads.add(env.threads().start("tarn-build-" + build.name().name(), worker));
             } catch (RuntimeException | Error e) {
                 worker.end(new TarnException(
                         ErrorCode.OUT_OF_MEMORY,
@@ -391,7 +389,7 @@ public final class Jobs implements AutoCloseable {
     private void trimHistory() {
         List<Long> ended = builds.values().stream()
                 .filter(Job::isEnded)
-                .map(build -> build.index().id())
+                .map(build -> build.id())
                 .toList();
         for (int i = 0; i < ended.size() - HISTORY_SIZE; i++) {
             builds.remove(ended.get(i));
@@ -399,22 +397,22 @@ public final class Jobs implements AutoCloseable {
     }
 
     /**
-     * Returns the running build with the given name, or null. An index takes precedence over a foreign key with the
+     * Returns the running build with the given name, or null. An index takes precedence over another job with the
      * same name. Builds whose index was dropped are skipped, because the name may have been reused.
      */
     public @Nullable Job find(ObjectName name) {
         lock.lock();
         try {
-            Job foreignKeyBuild = null;
+            Job other = null;
             for (Job build : builds.values()) {
-                if (!build.isEnded() && build.indexName().equals(name) && build.mayExistIn(pipeline.confirmed())) {
-                    if (build.kind() != JobKind.FOREIGN_KEY) {
+                if (!build.isEnded() && build.name().equals(name) && build.mayExistIn(pipeline.confirmed())) {
+                    if (build.kind() != JobKind.FOREIGN_KEY && build.kind() != JobKind.ALTER_TABLE) {
                         return build;
                     }
-                    foreignKeyBuild = build;
+                    other = build;
                 }
             }
-            return foreignKeyBuild;
+            return other;
         } finally {
             lock.unlock();
         }
@@ -482,7 +480,7 @@ public final class Jobs implements AutoCloseable {
         @Override
         public String describe() {
             return "the registration of "
-                    + registration.qualify(registration.index().name());
+                    + registration.qualify(registration.name());
         }
     }
 }

@@ -1,5 +1,8 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.txn.ddl.JobConflicts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,11 +54,13 @@ abstract class Registration {
      */
     abstract List<CatalogChange> changes(Catalog catalog, TableDef table);
 
-    /** Returns the index of the latest attempt; see {@link Job#index}. */
-    abstract IndexDef index();
+    abstract JobTarget target();
 
-    /** Returns the foreign key to validate, or null if the build adds none. */
-    abstract ForeignKeyValidator.@Nullable Target foreignKey();
+    abstract SortedMap<String, String> options();
+
+    String name() {
+        return target().nameIn(plannedTable);
+    }
 
     TableDef plannedTable() {
         return plannedTable;
@@ -63,7 +68,7 @@ abstract class Registration {
 
     /** Returns the enum types whose names and labels the index's expressions may mention. */
     List<TypeDef> expressionTypes() {
-        return index().shape().isComputed()
+        return target() instanceof JobTarget.Index built && built.index().shape().isComputed()
                 ? TypeDef.usedBy(
                         plannedTable.columns().stream().map(ColumnDef::type).toList())
                 : List.of();
@@ -88,11 +93,12 @@ abstract class Registration {
         }
         List<CatalogChange> changes = changes(tip.catalog(), current);
         Catalog registered = new Changes(changes, WriteSet.EMPTY, Map.of()).applyTo(tip.catalog());
+        JobConflicts.check(tip.catalog(), registered);
         for (ActiveTransaction transaction : transactions) {
             if (conflicts(transaction, registered) && !conflicts(transaction, tip.catalog())) {
                 throw new TarnException(
                                 ErrorCode.OBJECT_IN_USE,
-                                "online build of \"" + index().name()
+                                "online build of \"" + name()
                                         + "\" conflicts with an uncommitted schema change")
                         .withDetail(
                                 "Transaction " + transaction.id() + " has dropped or altered an object that it needs.")
@@ -111,7 +117,7 @@ abstract class Registration {
         }
     }
 
-    private TarnException schemaChanged() {
+    TarnException schemaChanged() {
         return new TarnException(
                         ErrorCode.SCHEMA_CHANGED,
                         "table \"" + plannedTable.name().name() + "\" was altered concurrently")
@@ -166,13 +172,13 @@ abstract class Registration {
             }
 
             @Override
-            IndexDef index() {
-                return index;
+            JobTarget target() {
+                return new JobTarget.Index(index);
             }
 
             @Override
-            ForeignKeyValidator.@Nullable Target foreignKey() {
-                return null;
+            SortedMap<String, String> options() {
+                return index.options();
             }
         };
     }
@@ -186,7 +192,6 @@ abstract class Registration {
         private final long keyId;
         private final long indexId;
         private final SortedMap<String, String> options;
-        private IndexDef index;
 
         /** Creates the registration. {@code indexId} is used only if the key needs a new index. */
         OfForeignKey(
@@ -200,24 +205,6 @@ abstract class Registration {
             this.keyId = keyId;
             this.indexId = indexId;
             this.options = options;
-            this.index = index(keyId, spec.columns());
-        }
-
-        private IndexDef index(long id, List<Integer> columns) {
-            return index(id, spec.name(), plannedTable().id(), columns).withOptions(options);
-        }
-
-        private static IndexDef index(long id, String name, long tableId, List<Integer> columns) {
-            IndexSpec indexSpec = SupportingIndex.spec(name, columns);
-            return new IndexDef(id, name, tableId, indexSpec.shape(), true, IndexState.BUILDING);
-        }
-
-        /** Returns the index created for {@code key}, or a placeholder if the key uses an existing index. */
-        static IndexDef indexOrPlaceholder(TableDef table, ForeignKeyDef key) {
-            IndexDef supporting = table.index(key.supportingIndexId());
-            return supporting != null && supporting.isOwnedByForeignKey()
-                    ? supporting
-                    : index(key.id(), key.name(), table.id(), key.columns());
         }
 
         @Override
@@ -233,10 +220,9 @@ abstract class Registration {
             List<CatalogChange> changes = new ArrayList<>();
             if (supporting.isEmpty()) {
 
-                index = index(indexId, referenced.columns());
-                changes.add(new CatalogChange.CreateIndex(index));
-            } else {
-                index = index(keyId, referenced.columns());
+                IndexShape shape = SupportingIndex.spec(spec.name(), referenced.columns()).shape();
+                changes.add(new CatalogChange.CreateIndex(
+                        new IndexDef(indexId, spec.name(), table.id(), shape, true, IndexState.BUILDING).withOptions(options)));
             }
             changes.add(new CatalogChange.AddForeignKey(
                     table.id(),
@@ -256,13 +242,13 @@ abstract class Registration {
         }
 
         @Override
-        IndexDef index() {
-            return index;
+        JobTarget target() {
+            return new JobTarget.ForeignKey(keyId, spec.name());
         }
 
         @Override
-        ForeignKeyValidator.Target foreignKey() {
-            return new ForeignKeyValidator.Target(plannedTable().id(), keyId);
+        SortedMap<String, String> options() {
+            return options;
         }
     }
 
@@ -319,13 +305,56 @@ abstract class Registration {
         }
 
         @Override
-        IndexDef index() {
-            return index;
+        JobTarget target() {
+            return new JobTarget.Index(index);
         }
 
         @Override
-        ForeignKeyValidator.@Nullable Target foreignKey() {
-            return null;
+        SortedMap<String, String> options() {
+            return options;
+        }
+    }
+
+    /** The registration of a change that a transaction has planned under its locks. */
+    static final class OfAlteration extends Registration {
+        private final JobDef job;
+        private final List<CatalogChange> foreignKeys;
+
+        OfAlteration(TableDef plannedTable, JobDef job, List<CatalogChange> foreignKeys) {
+            super(plannedTable);
+            this.job = job;
+            this.foreignKeys = foreignKeys;
+        }
+
+        @Override
+        List<LockKey> nameLocks() {
+            return List.of();
+        }
+
+        /** Detects only online builds, because the locks exclude all other conflicting DDL. */
+        @Override
+        List<CatalogChange> changesFor(DatabaseVersion tip, List<ActiveTransaction> transactions) {
+            if (tip.catalog().table(plannedTable().id()) != plannedTable()) {
+                throw schemaChanged();
+            }
+            return changes(tip.catalog(), plannedTable());
+        }
+
+        @Override
+        List<CatalogChange> changes(Catalog catalog, TableDef table) {
+            List<CatalogChange> changes = new ArrayList<>(foreignKeys);
+            changes.add(new CatalogChange.PutJob(table.id(), job));
+            return changes;
+        }
+
+        @Override
+        JobTarget target() {
+            return new JobTarget.Alteration(job);
+        }
+
+        @Override
+        SortedMap<String, String> options() {
+            return job.options();
         }
     }
 }

@@ -3,7 +3,7 @@ package org.tarndb.txn.job;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.commit.PendingCommit;
 
-/** The result of one attempt to advance, activate or abort a build. */
+/** The result of one attempt to advance, activate or remove a job. */
 sealed interface StepOutcome {
     /** The commit is prepared but may not be confirmed yet. */
     record Prepared(PendingCommit commit) implements StepOutcome {}
@@ -19,9 +19,6 @@ sealed interface StepOutcome {
 
     /** Confirmed rows have a duplicate key, cause an error in an index expression, or violate the foreign key. */
     record Failed(TarnException error) implements StepOutcome {}
-
-    /** The index cannot be removed, because a foreign key added after its activation depends on it. */
-    record InUse() implements StepOutcome {}
 
     /** The object being built is no longer in the tip. */
     record Dropped() implements StepOutcome {}

@@ -77,6 +77,9 @@ final class StepTree {
     Conflict catchUp(IndexEntries index, SortedStore version, Listener listener) {
         StoreEditor editor = entries.edit();
         boolean keysAdded = false;
+        if (!index.endsWithRowKey()) {
+            editor = removeOldEntries(index, version, editor, listener);
+        }
         DiffCursor<byte[]> diff = version.changesSince(rows, covered, listener::onRowsSkipped);
         while (diff.next()) {
             try {
@@ -97,6 +100,21 @@ final class StepTree {
         return conflict;
     }
 
+    /** Vacates the entries that other rows may take over. */
+    private StoreEditor removeOldEntries(IndexEntries index, SortedStore version, StoreEditor start, Listener listener) {
+        StoreEditor editor = start;
+        for (DiffCursor<byte[]> diff = version.changesSince(rows, covered, listener::onRowsSkipped); diff.next(); ) {
+            byte[] oldKey = keyOf(index, diff.before());
+            byte[] after = diff.after();
+            if (oldKey != null && (after == null || !Arrays.equals(oldKey, index.keyIfComputable(after)))) {
+                editor.delete(oldKey);
+            }
+            listener.onRowProcessed();
+            editor = spillIfLarge(editor, listener);
+        }
+        return editor;
+    }
+
     /** Applies the change of one row, and returns whether it added a key. */
     private static boolean apply(IndexEntries index, DiffCursor<byte[]> change, StoreEditor editor) {
         byte[] before = change.before();
@@ -104,11 +122,11 @@ final class StepTree {
         byte[] oldKey = keyOf(index, before);
         byte[] newKey = keyOf(index, after);
         boolean sameKey = Arrays.equals(oldKey, newKey);
-        if (oldKey != null && !sameKey) {
+        if (oldKey != null && !sameKey && index.endsWithRowKey()) {
             editor.delete(IndexEntries.join(oldKey, change.key()));
         }
         if (after != null && newKey != null && !(sameKey && before != null && index.haveSameValue(before, after))) {
-            editor.change(IndexEntries.join(newKey, change.key()), sameKey, index.value(after));
+            editor.change(index.entryOf(newKey, change.key()), sameKey, index.value(after));
         }
         return newKey != null && !sameKey;
     }

@@ -89,7 +89,7 @@ final class WaitGraph {
                 if (blocker.group() == start.request().owner().group()) {
                     return pathTo(wait, reachedFrom);
                 }
-                Wait next = waits.get(blocker.group());
+                Wait next = blocker.backsOff() ? null : waits.get(blocker.group());
                 if (next != null && reachedFrom.putIfAbsent(next, wait) == null) {
                     frontier.add(next);
                 }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.txn.ddl.DdlPlan;
 import java.util.function.Consumer;
 import org.tarndb.storage.version.DatabaseVersion;
 import java.util.List;
@@ -59,14 +60,18 @@ public final class ConstraintEditor {
         CheckDef added = check.withId(schema.nextId()).withValidated(false);
         statement.changeCatalog(new CatalogChange.AddCheck(table.id(), added));
         if (check.validated()) {
-            validate(statement.currentTable(table), added);
+            validate(statement.currentTable(table), added, schema.defers(table, DdlPlan.Work.Kind.CHECK, check.name()));
         }
     }
 
     /** Blocks the writers of a table and applies a check to its newest rows. */
     public void checkRows(TableDef table, RowCheck condition) {
         schema.lockToScan(table);
-        checkRows(statement.tip(), table, condition);
+        if (schema.defers(table, DdlPlan.Work.Kind.CHECK, table.name().name())) {
+            schema.requireBlocking("A job cannot check the constraints of a domain.");
+        } else {
+            checkRows(statement.tip(), table, condition);
+        }
     }
 
     private void checkRows(DatabaseVersion version, TableDef table, RowCheck condition) {
@@ -123,14 +128,25 @@ public final class ConstraintEditor {
                 spec.initiallyDeferred(),
                 supportingIndex,
                 state);
+        if (key.isValidated()) {
+            schema.defers(table, DdlPlan.Work.Kind.FOREIGN_KEY, key.name());
+        }
         addAndValidate(table, key);
     }
 
     void addAndValidate(TableDef table, ForeignKeyDef key) {
         statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key));
-        if (key.isValidated()) {
-            ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
+        if (!key.isValidated() || statement.defers(table.id())) {
+            return;
         }
+        if (statement.defers(key.referencedTableId()) && hasRows(table)) {
+            schema.requireBlocking("The transaction has already written or locked " + table.describe() + ".");
+        }
+        ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
+    }
+
+    private boolean hasRows(TableDef table) {
+        return transaction.viewOf(statement.tip()).table(table).scan(KeyRange.all(), false).next();
     }
 
     /**
@@ -146,7 +162,7 @@ public final class ConstraintEditor {
         for (CheckDef check : table.checks()) {
             if (check.name().equals(name)) {
                 if (!check.validated()) {
-                    validate(table, check);
+                    validate(table, check, statement.defers(table.id()));
                 }
                 return;
             }
@@ -166,7 +182,14 @@ public final class ConstraintEditor {
                 "constraint \"" + name + "\" is not a foreign key, check, or not-null constraint");
     }
 
-    private void validate(TableDef table, CheckDef check) {
+    private void validate(TableDef table, CheckDef check, boolean deferred) {
+        if (!deferred) {
+            scan(table, check);
+        }
+        statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check.withValidated(true)));
+    }
+
+    private void scan(TableDef table, CheckDef check) {
         RowCheck condition = transaction.evaluator().checkOf(table.retainChecks(check::equals));
         scanTip(tip -> {
             checkRows(tip, table, condition);
@@ -179,7 +202,6 @@ public final class ConstraintEditor {
                 });
             }
         });
-        statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check.withValidated(true)));
     }
 
     /** Runs a scan of the tip, whose rows the transaction's later statements then see at READ COMMITTED. */

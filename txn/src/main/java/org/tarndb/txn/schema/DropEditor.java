@@ -69,6 +69,7 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
             statement.lock(CatalogLocks.ofName(object.name()), LockMode.EXCLUSIVE);
         } else if (object != null && address.kind() == ObjectKind.INDEX) {
             statement.lock(LockKey.table(object.id()), LockMode.ROW_EXCLUSIVE);
+            statement.lock(CatalogLocks.ofDependents(object.id()), LockMode.SHARE);
             String name = statement.catalog().nameOf(address);
             if (name != null) {
                 statement.lock(CatalogLocks.ofName(new ObjectName(object.name().schema(), name)), LockMode.EXCLUSIVE);

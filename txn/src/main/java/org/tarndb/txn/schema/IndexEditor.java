@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.txn.ddl.DdlPlan;
 import java.util.Comparator;
 import java.util.Objects;
 import org.tarndb.storage.catalog.IndexDef;
@@ -45,6 +46,10 @@ public final class IndexEditor {
             schema.reserveName(name);
         }
         CatalogChange.CreateIndex create = new CatalogChange.CreateIndex(index);
+        if (schema.defers(table, DdlPlan.Work.Kind.INDEX, index.name())) {
+            statement.changeCatalog(create);
+            return index;
+        }
         IndexEntries entries = tableAfter(create, index.tableId()).entries(index);
         transaction.setChanges(new BlockingIndexBuild(statement, tip, table, sortBytes(spec))
                 .build(create, entries, IndexLoader::duplicateError));
@@ -86,6 +91,10 @@ public final class IndexEditor {
         if (!index.isActive()) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE, "cannot reindex \"" + name + "\" while it is being built");
+        }
+        if (schema.defers(table, DdlPlan.Work.Kind.INDEX, name)) {
+            schema.requireBlocking("Only REINDEX ... ONLINE rebuilds an index in the background.");
+            return;
         }
         CatalogChange reindex = new CatalogChange.Reindex(table.id(), index.id());
         transaction.setChanges(new BlockingIndexBuild(statement, tip, table, SortSpace.defaultBytes())

@@ -1,5 +1,9 @@
 package org.tarndb.txn.schema;
 
+import java.util.Objects;
+import org.tarndb.txn.statement.DdlRecorder;
+import org.tarndb.txn.ddl.JobConflicts;
+import org.tarndb.txn.ddl.DdlPlan;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -223,6 +227,10 @@ public final class SchemaEditor {
 
     /** Replaces a locked sequence and copies its counter, so that a rollback also undoes the values drawn meanwhile. */
     public void continueSequence(SequenceDef sequence, SequencePosition position) {
+        if (statement.defers(sequence.id())) {
+            replaceObject(sequence); // Others keep drawing values until the cut-over.
+            return;
+        }
         SequenceDef copy = sequence.withCounter(nextId(), position.value());
         replaceObject(copy);
         if (position.called()) {
@@ -282,9 +290,12 @@ public final class SchemaEditor {
      */
     public void lock(SchemaObject object, LockMode mode) {
         statement.lock(LockKey.table(object.id()), mode);
+        if (mode == LockMode.ACCESS_SHARE) {
+            statement.lock(CatalogLocks.ofDependents(object.id()), LockMode.SHARE);
+        }
         if (object instanceof TableDef table) {
             statement.requireUnaltered(table);
-            if (mode == LockMode.ACCESS_EXCLUSIVE) {
+            if (mode == LockMode.ACCESS_EXCLUSIVE && !statement.defers(table.id())) {
                 statement.includeNewestRows(table);
             }
         } else if (!object.equals(statement.catalog().object(object.id()))) {
@@ -346,6 +357,9 @@ public final class SchemaEditor {
         tables.forEach(this::lockToScan);
         transaction.beforeRowChange();
         for (TableDef table : tables) {
+            if (statement.defers(table.id())) {
+                requireBlocking("TRUNCATE needs its locks at once.");
+            }
             statement.requireUnaltered(table);
             for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
                 if (reference.key().isEnforced()
@@ -367,6 +381,22 @@ public final class SchemaEditor {
                 .withDetail("Table \"" + reference.table().name() + "\" references \"" + table.name()
                         + "\" through constraint \"" + reference.key().name() + "\".")
                 .withHint("Truncate both tables in one statement, or use TRUNCATE ... CASCADE.");
+    }
+
+    /**
+     * Announces a pass over all rows of a locked table, and returns whether it is left to a job.
+     *
+     * @throws TarnException OBJECT_IN_USE if another transaction's job is changing the table
+     */
+    boolean defers(TableDef table, DdlPlan.Work.Kind kind, String name) {
+        JobConflicts.requireNoJob(statement.currentTable(table));
+        DdlRecorder recorder = statement.recorder();
+        return recorder != null && recorder.defer(table, kind, name);
+    }
+
+    /** Reports that no job can do the pass that {@link #defers} has just accepted. */
+    void requireBlocking(String reason) {
+        Objects.requireNonNull(statement.recorder()).requireBlocking(reason);
     }
 
     /** Blocks writers and waits for prepared commits, so that validation sees no row that might still roll back. */

@@ -1,5 +1,12 @@
 package org.tarndb.txn.schema;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.txn.statement.DdlRecorder;
+import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.RowConversion.Step;
+import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.txn.ddl.DdlPlan.Work.Kind;
+import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import java.util.ArrayList;
@@ -54,6 +61,7 @@ final class TableEditor {
     TableDef alter(TableDef planned, TableAlteration alteration) {
         schema.lock(planned);
         TableDef table = statement.currentTable(planned);
+        JobConflicts.requireNoJob(table);
         if (alteration instanceof TableAlteration.AddColumn add) {
             addColumn(table, add);
         } else if (alteration instanceof TableAlteration.DropColumn drop) {
@@ -72,7 +80,7 @@ final class TableEditor {
 
     private void addColumn(TableDef table, TableAlteration.AddColumn add) {
         ColumnDef column = add.column();
-        if (!column.nullable() && add.missingValue() == null) {
+        if (!column.nullable() && add.missingValue() == null && !schema.defers(table, Kind.CHECK, column.name())) {
             allRows(table).requireEmpty(column);
         }
         schema.changeTable(
@@ -115,7 +123,7 @@ final class TableEditor {
                     ErrorCode.INVALID_TABLE_DEFINITION,
                     "column \"" + column.name() + "\" is in the primary key of table \"" + table.name() + "\"");
         }
-        if (before.nullable() && !column.nullable()) {
+        if (before.nullable() && !column.nullable() && !schema.defers(table, Kind.CHECK, column.name())) {
             allRows(table).requireNotNull(ordinal);
         }
         if (!before.name().equals(column.name())) {
@@ -158,12 +166,47 @@ final class TableEditor {
 
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.set(ordinal, column);
-        TableRewriter rows = allRows(table);
+        boolean deferred = schema.defers(table, Kind.REWRITE, column.name());
+        TableRewriter rows = deferred ? null : allRows(table);
         Catalog original = statement.catalog();
         Set<ForeignKeyReference> keys = foreignKeysOn(statement.currentTable(table), ordinal);
+        TableAlteration.Using using = changed.using();
+        if (deferred && using != null && using.sql() == null) {
+            schema.requireBlocking("The new values of column \"" + column.name() + "\" are volatile.");
+        }
+        if (deferred && !keys.isEmpty() && (using != null || !RowConversion.preservesValues(before.type(), column.type()))) {
+            schema.requireBlocking("Column \"" + column.name() + "\" is part of a foreign key and may get other values.");
+        }
         keys.forEach(this::suspend);
-        rows.rewrite(columns, table.primaryKey(), table.primaryKeyName(), rows.conversion(changed, column));
+        rewrite(rows, table, new TableChange.Rewrite(table.layout().schemaId(), columns, table.primaryKey(), table.primaryKeyName()), changed);
         keys.forEach(key -> restore(key, original));
+    }
+
+    /**
+     * Changes the row format, and converts the rows now or in a job.
+     *
+     * @param rows null to leave the rows to a job
+     * @param changed null if the primary key changes
+     */
+    private void rewrite(
+            @Nullable TableRewriter rows, TableDef table, TableChange.Rewrite change, TableAlteration.@Nullable ChangeType changed) {
+        TableRewriter.requireNoBuild(table, "rewrite");
+        TableAlteration.Using using = changed == null ? null : changed.using();
+        DdlRecorder recorder = statement.recorder();
+        JobDef.Environment environment = JobPlanner.environment(
+                statement, recorder == null || using == null ? List.of() : recorder.locks().keySet());
+        schema.changeTable(table.id(), change);
+        Step step = new Step(
+                table,
+                statement.currentTable(table),
+                changed == null ? Step.NO_COLUMN : changed.ordinal(),
+                using == null ? null : using.sql(),
+                changed == null ? environment : environment.withZone(changed.zone()));
+        if (rows == null) {
+            transaction.setDeferred(transaction.deferred().withRewrite(step));
+        } else {
+            rows.rewrite(step.after(), using == null ? step.converter(null, null) : step.converter(using.value(), using.type()));
+        }
     }
 
     /** Returns the foreign keys that have the column on either side. */
@@ -224,21 +267,19 @@ final class TableEditor {
             schema.reserveName(new ObjectName(table.name().schema(), changed.name()));
             schema.constraints().reserveConstraintName(table, changed.name());
         }
-        TableRewriter rows = allRows(table);
+        TableRewriter rows = schema.defers(table, Kind.REWRITE, changed.name()) ? null : allRows(table);
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         for (int ordinal : changed.columns()) {
             CheckDef notNull = table.notNullConstraint(ordinal);
             if (notNull != null && !notNull.validated()) {
                 throw notNull.notValidatedError(table);
             }
-            rows.requireNotNull(ordinal);
+            if (rows != null) {
+                rows.requireNotNull(ordinal); // PostgreSQL reports a null before a duplicate.
+            }
             columns.set(ordinal, columns.get(ordinal).withNullable(false));
         }
-        rows.rewrite(
-                columns,
-                changed.columns(),
-                changed.name(),
-                (row, key) -> table.layout().decode(row));
+        rewrite(rows, table, new TableChange.Rewrite(table.layout().schemaId(), columns, changed.columns(), changed.name()), null);
     }
 
     /** Waits for prepared commits and returns access to all rows of the locked table. */

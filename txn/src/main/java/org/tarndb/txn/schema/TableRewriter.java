@@ -1,5 +1,8 @@
 package org.tarndb.txn.schema;
 
+import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.CheckDef;
 import java.time.ZoneId;
 import java.util.List;
@@ -29,13 +32,6 @@ import org.tarndb.txn.view.RowCursor;
 /** Full-table validation and rewriting for ALTER TABLE. The table must be locked exclusively. */
 final class TableRewriter {
     private static final int ROWS_PER_CHECK = 1024;
-
-    /** A function from an old row to its new values. */
-    @FunctionalInterface
-    interface Conversion {
-        @Nullable
-        Object[] convert(byte[] row, byte[] key);
-    }
 
     private final TransactionState transaction;
     private final RunningStatement statement;
@@ -69,72 +65,27 @@ final class TableRewriter {
         RowCursor rows = cursor();
         for (int i = 1; rows.next(); i++) {
             if (table.layout().isNull(rows.row(), ordinal)) {
-                throw nullValueError(ordinal, rows.key());
+                throw RowConversion.inRow(RowConversion.nullValueError(table, ordinal), table, rows.key());
             }
             pollCancellation(i);
         }
     }
 
-    private TarnException nullValueError(int ordinal, byte[] key) {
-        return new TarnException(
-                        ErrorCode.NOT_NULL_VIOLATION,
-                        "column \"" + table.columns().get(ordinal).name() + "\" of table \"" + table.name()
-                                + "\" contains null values")
-                .withDetail("The value is NULL in row " + table.describeKey(key) + ".");
-    }
-
-    private String label(ColumnDef column) {
-        return table.name() + "." + column.name();
-    }
-
-    /** Returns a conversion that assigns a new value to one column. */
-    Conversion conversion(TableAlteration.ChangeType change, ColumnDef to) {
-        int ordinal = change.ordinal();
-        TableAlteration.Using using = change.using();
-        ZoneId zone = change.zone();
-        SqlType from = using == null ? table.columns().get(ordinal).type() : using.type();
-        return (row, key) -> {
-            @Nullable Object[] values = table.layout().decode(row);
-            Object value = using == null ? values[ordinal] : using.value().apply(row);
-            if (value == null && !to.nullable()) {
-                throw nullValueError(ordinal, key);
-            }
-            try {
-                values[ordinal] = Casts.assign(value, from, to.type(), label(to), zone);
-            } catch (TarnException e) {
-                throw e.wrap(
-                        e.code(),
-                        "cannot convert " + from.literal(value) + " in row " + table.describeKey(key) + " to "
-                                + to.type() + ": " + e.primaryMessage());
-            }
-            return values;
-        };
-    }
-
     /**
      * Rewrites all rows into the write set, under new keys if the primary key changes.
      *
-     * @throws TarnException UNIQUE_VIOLATION, SQLSTATE class 22 if a conversion or index expression fails, or
-     *     OBJECT_IN_USE during an online build
+     * @throws TarnException UNIQUE_VIOLATION, or SQLSTATE class 22 if a conversion or index expression fails
      */
-    void rewrite(List<ColumnDef> columns, List<Integer> primaryKey, String primaryKeyName, Conversion conversion) {
-        requireNoBuild();
-        CatalogChange change = new CatalogChange.AlterTable(
-                table.id(), new TableChange.Rewrite(table.layout().schemaId(), columns, primaryKey, primaryKeyName));
+    void rewrite(TableDef after, UnaryOperator<byte[]> converter) {
         RowCursor rows = cursor();
         statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
-        transaction.setChanges(transaction.changes().with(change));
-        TableDef after = transaction.withOwnChanges(version.catalog()).table(table.id());
-        if (after == null) {
-            throw TarnException.internal("locked table is missing from the catalog");
-        }
         RowCheck check = RowCheck.NONE;
         if (!after.checks().isEmpty()) {
             transaction.evaluator().checkOf(after); // A NOT VALID constraint must still compile.
             check = transaction.evaluator().checkOf(after.retainChecks(CheckDef::validated));
         }
         for (int i = 1; rows.next(); i++) {
-            byte[] row = after.layout().encode(conversion.convert(rows.row(), rows.key()));
+            byte[] row = convert(converter, rows);
             byte[] key = newKey(after, row, rows.key());
             check.check(key, row);
             put(after, key, row);
@@ -144,24 +95,30 @@ final class TableRewriter {
         checkIndexKeys(after);
     }
 
-    private void requireNoBuild() {
-        for (IndexDef index : table.indexes()) {
-            if (!index.isActive()) {
-                throw buildInProgress("index \"" + index.name() + "\"");
-            }
-        }
-        for (ForeignKeyDef key : table.foreignKeys()) {
-            if (!key.isActive()) {
-                throw buildInProgress("foreign key \"" + key.name() + "\"");
-            }
+    private byte[] convert(UnaryOperator<byte[]> converter, RowCursor rows) {
+        try {
+            return converter.apply(rows.row());
+        } catch (TarnException e) {
+            throw RowConversion.isRowError(e) ? RowConversion.inRow(e, table, rows.key()) : e;
         }
     }
 
-    private TarnException buildInProgress(String object) {
-        return new TarnException(
-                        ErrorCode.OBJECT_IN_USE,
-                        "cannot rewrite table \"" + table.name() + "\" while " + object + " is being built")
-                .withHint("Wait for the build to finish, or cancel it.");
+    /** Throws OBJECT_IN_USE if an index or foreign key of the table is being built online. */
+    static void requireNoBuild(TableDef table, String action) {
+        Stream.concat(
+                        table.indexes().stream()
+                                .filter(index -> !index.isActive())
+                                .map(index -> "index \"" + index.name() + "\""),
+                        table.foreignKeys().stream()
+                                .filter(key -> !key.isActive())
+                                .map(key -> "foreign key \"" + key.name() + "\""))
+                .findFirst()
+                .ifPresent(object -> {
+                    throw new TarnException(
+                                    ErrorCode.OBJECT_IN_USE,
+                                    "cannot " + action + " " + table.describe() + " while " + object + " is being built")
+                            .withHint("Wait for the build to finish, or cancel it.");
+                });
     }
 
     private void put(TableDef after, byte[] key, byte[] row) {

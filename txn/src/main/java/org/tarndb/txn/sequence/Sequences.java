@@ -82,7 +82,7 @@ public final class Sequences {
     }
 
     /** Creates the counter of a new or restarted sequence. Does nothing if the counter exists. */
-    public void register(SequenceDef sequence, TransactionId creator) {
+    public void register(SequenceDef sequence, @Nullable TransactionId creator) {
         countersLock.lock();
         try {
             // The removal visits all counters, so its cost is spread over a proportional number of registrations.

@@ -23,7 +23,7 @@ public final class ExclusiveCommits {
     }
 
     /** Records a prepared commit. The caller must still hold the locks on the tables. */
-    synchronized void add(Set<Long> tableIds, long csn) {
+    public synchronized void add(Set<Long> tableIds, long csn) {
         long confirmedCsn = pipeline.confirmed().csn();
         csns.values().removeIf(earlier -> earlier <= confirmedCsn);
         tableIds.forEach(id -> csns.put(id, csn));

@@ -1,5 +1,7 @@
 package org.tarndb.txn.statement;
 
+import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -29,6 +31,16 @@ public interface RowEvaluator {
             return TarnException.internal("no expression evaluator for table " + table.name());
         }
     };
+
+    /** Returns the session's time zone. */
+    default ZoneId zone() {
+        return ZoneOffset.UTC;
+    }
+
+    /** Returns the value of {@code now()} in microseconds since 1970. */
+    default long nowMicros() {
+        return 0;
+    }
 
     /** Returns the compiled constraints of a table that has CHECK constraints. */
     RowCheck checkOf(TableDef table);

@@ -52,6 +52,7 @@ public final class RunningStatement {
     private final long sideEffectsAtStart;
     private final @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
     private KeyMoves.@Nullable Reader keyMoves;
+    private @Nullable DdlRecorder recorder;
     /** The definitions that {@link #lockForWriting} has accepted. */
     private TableDef[] lockedTables = NO_TABLES;
     /** A locked table, and a catalog in which its definition is still the plan's. This saves lookups for each row. */
@@ -68,6 +69,22 @@ public final class RunningStatement {
         this.changesAtStart = transaction.changes();
         this.sideEffectsAtStart = transaction.sideEffects();
         this.keyMovesStart = transaction.keyMovesStart();
+    }
+
+    /** Makes the rest of the statement record its passes over rows and defer its locks. */
+    public DdlRecorder record(boolean explains) {
+        recorder = new DdlRecorder(this, explains);
+        return recorder;
+    }
+
+    /** Returns the recorder, or null if DDL takes effect directly. */
+    public @Nullable DdlRecorder recorder() {
+        return recorder;
+    }
+
+    /** Returns whether the statement has left the lock on an object to the cut-over, or is only being explained. */
+    public boolean defers(long objectId) {
+        return recorder != null && (recorder.explains() || transaction.deferred().covers(objectId));
     }
 
     public TransactionState transaction() {
@@ -332,6 +349,9 @@ public final class RunningStatement {
 
     /** Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED. */
     public boolean lock(LockKey key, LockMode mode, LockWait wait) {
+        if (recorder != null && recorder.intercept(key, mode)) {
+            return true;
+        }
         transaction.reserveMemory(0);
         if (keyMovesStart != null) {
             keyMovesStart.get(); // The garbage collector clears a soft reference that has not been used for a while.
@@ -582,6 +602,7 @@ public final class RunningStatement {
                 || (change instanceof CatalogChange.AddForeignKey key
                         && (table == null || table.foreignKey(key.key().id()) == null));
         return !redefines
+                || defers(change.tableId())
                 || transaction
                         .context()
                         .locks

@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.txn.ddl.JobConflicts;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -52,6 +53,7 @@ public final class TransactionState extends ActiveTransaction {
     private final LockEscalation escalation = new LockEscalation();
     private final TransactionMemory memory;
     private Changes changes = Changes.NONE;
+    private DeferredDdl deferred = DeferredDdl.NONE;
     private ConstraintModes constraintModes = ConstraintModes.INITIAL;
     private long lockTimeoutNanos;
     private long statementCount;
@@ -159,6 +161,14 @@ public final class TransactionState extends ActiveTransaction {
         return changes;
     }
 
+    public DeferredDdl deferred() {
+        return deferred;
+    }
+
+    public void setDeferred(DeferredDdl changed) {
+        deferred = changed;
+    }
+
     public RowEvaluator evaluator() {
         return evaluator;
     }
@@ -188,7 +198,7 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     /** Discards the read snapshot if the running statement has taken it, and returns whether it has. */
-    boolean discardOwnSnapshot() {
+    public boolean discardOwnSnapshot() {
         boolean ownsSnapshot = frame != null && frame.ownsSnapshot;
         if (ownsSnapshot) {
             discardSnapshot();
@@ -429,12 +439,14 @@ public final class TransactionState extends ActiveTransaction {
     /** The state that a failed statement or a rollback to a savepoint restores, apart from locks. */
     public static sealed class Mark permits StatementFrame {
         private final Changes changes;
+        private final DeferredDdl deferred;
         private final ConstraintModes constraintModes;
         private final int keyMoveCount;
         private final long keyMoveBytes;
 
         Mark(TransactionState state) {
             this.changes = state.changes;
+            this.deferred = state.deferred;
             this.constraintModes = state.constraintModes;
             this.keyMoveCount = state.keyMoves.size();
             this.keyMoveBytes = state.keyMoveBytes;
@@ -452,6 +464,7 @@ public final class TransactionState extends ActiveTransaction {
     /** Restores an earlier state without adjusting the memory reservation. */
     public void restore(Mark earlier) {
         changes = earlier.changes;
+        deferred = earlier.deferred;
         setPendingDdl(changes.catalogChanges());
         constraintModes = earlier.constraintModes;
         keyMoves.subList(earlier.keyMoveCount, keyMoves.size()).clear();
@@ -461,13 +474,15 @@ public final class TransactionState extends ActiveTransaction {
     /**
      * Keeps online builds from invalidating the catalog changes since a mark, which could then not commit.
      *
-     * @throws TarnException SCHEMA_CHANGED if a build that has already started conflicts with them
+     * @throws TarnException SCHEMA_CHANGED if a build that has already started conflicts with them, or
+     *     OBJECT_IN_USE if they conflict with the change of a table
      */
     public void protectDdl(Mark since) {
         context.pipeline.underLatch(() -> {
+            Catalog tip = context.pipeline.tipFor(this).catalog();
             changes.requireUnreferenced(
-                    withOwnChanges(context.pipeline.tipFor(this).catalog()),
-                    since.changes.catalogChanges().size());
+                    withOwnChanges(tip), since.changes.catalogChanges().size());
+            JobConflicts.check(tip, withOwnChanges(tip));
             setPendingDdl(changes.catalogChanges());
         });
     }
@@ -535,6 +550,7 @@ public final class TransactionState extends ActiveTransaction {
             commitFiles.deleteAll();
         }
         changes = Changes.NONE;
+        deferred = DeferredDdl.NONE;
         minimumVersion = null;
         discardSnapshot();
     }

@@ -105,7 +105,7 @@ public final class VersionReadView implements ReadView {
         }
         VersionTableView view = new VersionTableView(
                 table, writeSet.baseIn(version, table.id()), writeSet.changesOf(table.id()), writeSetIndexes);
-        TableReads tableReads = reads == null || writeSet.isTruncated(table.id()) ? null : reads.table(table.id());
+        TableReads tableReads = reads == null || writeSet.hasOwnBase(table.id()) ? null : reads.table(table.id());
         return tableReads == null ? view : new ReadTrackingTableView(view, tableReads);
     }
 }

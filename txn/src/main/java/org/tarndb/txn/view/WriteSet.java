@@ -1,5 +1,6 @@
 package org.tarndb.txn.view;
 
+import java.util.Objects;
 import java.util.Arrays;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,12 @@ public final class WriteSet {
     /** The overhead per entry: two array headers and a share of tree nodes that are two-thirds full. */
     private static final long ENTRY_BYTES = 64;
 
-    private record TableWrites(long tableId, boolean truncated, SortedStore rows) {}
+    /** @param base the data that replaces the table's committed data, or null */
+    private record TableWrites(long tableId, @Nullable TableVersion base, SortedStore rows) {
+        boolean isTruncated() {
+            return base == TableVersion.empty();
+        }
+    }
 
     private final TableWrites[] tables;
     private final long writtenBytes;
@@ -65,19 +71,32 @@ public final class WriteSet {
 
     /** Returns whether the table was truncated or rewritten, in which case all of its rows are in the write set. */
     public boolean isTruncated(long tableId) {
+        return ownBase(tableId) == TableVersion.empty();
+    }
+
+    /** Returns whether the table was truncated or {@linkplain #withBase replaced}, which hides its committed data. */
+    public boolean hasOwnBase(long tableId) {
+        return ownBase(tableId) != null;
+    }
+
+    private @Nullable TableVersion ownBase(long tableId) {
         int position = positionOf(tableId);
-        return position < tables.length && tables[position].truncated;
+        return position < tables.length ? tables[position].base : null;
+    }
+
+    public boolean contains(long tableId) {
+        return positionOf(tableId) < tables.length;
     }
 
     /** Returns the data to which a table's changes apply: none if the transaction created or truncated the table. */
     public TableVersion baseIn(DatabaseVersion version, long tableId) {
-        TableVersion table = version.table(tableId);
-        return table == null || isTruncated(tableId) ? TableVersion.empty() : table;
+        TableVersion own = ownBase(tableId);
+        return own != null ? own : Objects.requireNonNullElse(version.table(tableId), TableVersion.empty());
     }
 
     public boolean hasTruncations() {
         for (TableWrites table : tables) {
-            if (table.truncated) {
+            if (table.isTruncated()) {
                 return true;
             }
         }
@@ -128,12 +147,17 @@ public final class WriteSet {
 
     /** Returns a copy with a table's changed rows replaced. */
     public WriteSet with(long tableId, SortedStore changed) {
-        return with(tableId, isTruncated(tableId), changed, 0);
+        return with(tableId, ownBase(tableId), changed, 0);
     }
 
     /** Returns a copy that removes all rows of a table. */
     public WriteSet truncate(long tableId) {
-        return with(tableId, true, SortedStore.empty(), 0);
+        return withBase(tableId, TableVersion.empty());
+    }
+
+    /** Returns a copy in which a locked table has other data, such as a job's copy, and no changes. */
+    public WriteSet withBase(long tableId, TableVersion base) {
+        return with(tableId, base, SortedStore.empty(), 0);
     }
 
     /** Returns a copy with all truncations, but with the changed rows of only the selected table IDs. */
@@ -141,18 +165,18 @@ public final class WriteSet {
         WriteSet result = EMPTY;
         for (TableWrites table : tables) {
             if (retained.test(table.tableId)) {
-                result = result.with(table.tableId, table.truncated, table.rows, 0);
-            } else if (table.truncated) {
+                result = result.with(table.tableId, table.base, table.rows, 0);
+            } else if (table.isTruncated()) {
                 result = result.truncate(table.tableId);
             }
         }
         return result;
     }
 
-    private WriteSet with(long tableId, boolean truncated, SortedStore rows, long addedBytes) {
+    private WriteSet with(long tableId, @Nullable TableVersion base, SortedStore rows, long addedBytes) {
         int position = positionOf(tableId);
         TableWrites[] copy = Arrays.copyOf(tables, Math.max(tables.length, position + 1));
-        copy[position] = new TableWrites(tableId, truncated, rows);
+        copy[position] = new TableWrites(tableId, base, rows);
         return new WriteSet(copy, writtenBytes + addedBytes);
     }
 
@@ -160,7 +184,7 @@ public final class WriteSet {
     public WriteSet put(long tableId, byte[] rowKey, byte[] rowOrDeleted) {
         return with(
                 tableId,
-                isTruncated(tableId),
+                ownBase(tableId),
                 changesOf(tableId).put(rowKey, rowOrDeleted),
                 entryBytes(rowKey, rowOrDeleted));
     }
@@ -199,7 +223,7 @@ public final class WriteSet {
         }
 
         public WriteSet build() {
-            return with(tableId, isTruncated(tableId), rows.build(), added);
+            return with(tableId, ownBase(tableId), rows.build(), added);
         }
     }
 }

@@ -65,7 +65,7 @@ final class AddConstraintOnlinePlan implements CommandPlan {
         }
         Job build = OnlineBuilds.startWithRetry(session, () -> start(session));
         if (!nowait) {
-            OnlineBuilds.await(build, "ALTER TABLE ... ADD CONSTRAINT " + build.indexName(), session);
+            OnlineBuilds.await(build, "ALTER TABLE ... ADD CONSTRAINT " + build.name(), session);
         }
         return null;
     }

@@ -80,7 +80,7 @@ public final class CreateIndexPlan implements CommandPlan {
             throw e;
         }
         if (!node.nowait()) {
-            OnlineBuilds.await(build, "CREATE INDEX " + build.indexName(), session);
+            OnlineBuilds.await(build, "CREATE INDEX " + build.name(), session);
         }
     }
 

@@ -156,7 +156,7 @@ public final class DdlPlanner {
                 .jobs()
                 .find(new ObjectName(table.name().schema(), drop.name().text()));
         return build != null
-                        && build.index().tableId() == table.id()
+                        && build.tableId() == table.id()
                         && (build.kind() == JobKind.UNIQUE_CONSTRAINT || build.kind() == JobKind.FOREIGN_KEY)
                 ? build
                 : null;

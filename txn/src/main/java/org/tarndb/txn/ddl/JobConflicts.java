@@ -1,0 +1,64 @@
+package org.tarndb.txn.ddl;
+
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** The checks that keep other DDL from invalidating a job's cut-over. A job holds no locks until then. */
+public final class JobConflicts {
+    private JobConflicts() {}
+
+    /** Throws OBJECT_IN_USE if a table has a job. */
+    public static void requireNoJob(TableDef table) {
+        if (!table.jobs().isEmpty()) {
+            throw conflict(table);
+        }
+    }
+
+    /** Throws OBJECT_IN_USE if the difference between two catalogs affects a job that both contain. */
+    public static void check(Catalog before, Catalog after) {
+        for (TableDef table : after.tablesWithJobs()) {
+            if (before.table(table.id()) != table
+                    || hasNewDependent(before, after, ObjectAddress.of(table))
+                    || table.jobs().stream().anyMatch(job -> affects(before, after, job.completion()))) {
+                throw conflict(table);
+            }
+        }
+    }
+
+    private static boolean hasNewDependent(Catalog before, Catalog after, ObjectAddress table) {
+        return Stream.concat(Stream.of(table), after.partsOf(table).stream())
+                .flatMap(part -> after.dependentsOf(part).stream())
+                .anyMatch(edge -> edge.dependent().id() != 0 // A publication follows any change.
+                        && !before.dependentsOf(edge.referenced()).contains(edge));
+    }
+
+    private static boolean affects(Catalog before, Catalog after, JobDef.@Nullable Completion completion) {
+        return completion != null
+                && (completion.names().stream().anyMatch(name -> after.isNameInUse(name) && !before.isNameInUse(name))
+                        || Stream.concat(completion.lockedIds().stream(), completion.usedIds().stream())
+                                .anyMatch(id -> !isCompatible(before.object(id), after.object(id))));
+    }
+
+    /** Returns whether an object is unchanged, apart from new indexes of a table. */
+    private static boolean isCompatible(@Nullable SchemaObject before, @Nullable SchemaObject after) {
+        return before instanceof TableDef old && after instanceof TableDef table
+                ? table.hasSameDefinition(old)
+                        && table.indexes().containsAll(old.indexes())
+                        && table.foreignKeys().containsAll(old.foreignKeys())
+                : Objects.equals(before, after);
+    }
+
+    private static TarnException conflict(TableDef table) {
+        return new TarnException(ErrorCode.OBJECT_IN_USE, table.describe() + " is being altered online")
+                .withDetail("The statement would change the table, or an object that its new definition needs.")
+                .withHint("Wait for the job to finish, or cancel it.");
+    }
+}

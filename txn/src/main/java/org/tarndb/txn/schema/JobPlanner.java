@@ -1,0 +1,318 @@
+package org.tarndb.txn.schema;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyState;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.JobDef.Task;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.RowConversion.Step;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.constraint.SupportingIndex;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.DdlRecorder;
+import org.tarndb.txn.statement.RunningStatement;
+
+/**
+ * The derivation of a job from the difference between a table's committed definition and the one in a transaction's
+ * catalog. Work that the transaction's earlier jobs have done is not repeated.
+ */
+final class JobPlanner {
+    /**
+     * A job that is not registered yet.
+     *
+     * @param table the committed definition
+     * @param foreignKeys the changes that add the job's temporary foreign keys
+     */
+    record Plan(TableDef table, JobDef job, List<CatalogChange> foreignKeys) {}
+
+    private final RunningStatement statement;
+    private final DdlRecorder recorder;
+    private final SchemaEditor schema;
+    private final TableDef committed;
+    private final TableDef target;
+
+    /** The newest definition that the rows are known to fit. */
+    private final TableDef known;
+
+    private final List<Step> steps;
+
+    /** The steps that no earlier job has applied. */
+    private final List<Step> newSteps;
+
+    private final SortedMap<Long, Long> stores = new TreeMap<>();
+    private final List<Task> tasks = new ArrayList<>();
+    private final List<Long> foreignKeyIds = new ArrayList<>();
+    private final List<CatalogChange> foreignKeys = new ArrayList<>();
+
+    private JobPlanner(RunningStatement statement, DdlRecorder recorder, TableDef committed, TableDef target) {
+        this.statement = statement;
+        this.recorder = recorder;
+        this.schema = new SchemaEditor(statement);
+        this.committed = committed;
+        this.target = target;
+        this.steps = statement.transaction().deferred().rewritesOf(target.id());
+        CatalogChange.CutOver cutOver = statement.changes().cutOverOf(target.id());
+        JobDef earlier = cutOver == null ? null : cutOver.lastJobIn(committed);
+        this.known = earlier == null ? committed : earlier.target();
+        this.newSteps =
+                steps.subList(earlier == null ? 0 : earlier.conversion().steps().size(), steps.size());
+        if (earlier != null) {
+            stores.putAll(earlier.stores());
+        }
+    }
+
+    /** Returns the jobs that the tables of a recorded statement need. Fails like {@link DdlRecorder#requireBlocking}. */
+    static List<Plan> plan(RunningStatement statement, DdlRecorder recorder) {
+        List<Plan> plans = new ArrayList<>();
+        for (long id : List.copyOf(recorder.locks().keySet())) {
+            TableDef committed = statement.tip().catalog().table(id);
+            TableDef target = statement.catalog().table(id);
+            if (committed != null && target != null && statement.transaction().deferred().covers(id)) {
+                Plan plan = new JobPlanner(statement, recorder, committed, target).plan();
+                if (plan != null) {
+                    plans.add(plan);
+                }
+            }
+        }
+        return plans;
+    }
+
+    private @Nullable Plan plan() {
+        List<CheckDef> checks = target.checks().stream().filter(this::needsCheck).toList();
+        boolean rekeyed = steps.stream().anyMatch(Step::changesRowKey);
+        boolean newKeys = newSteps.stream().anyMatch(Step::changesRowKey);
+        List<IndexDef> indexes = target.indexes().stream().filter(this::hasNewKeys).toList();
+        if (newKeys && !target.hasPrimaryKey()) {
+            recorder.requireBlocking("The rows of a table that loses its primary key need new row IDs.");
+            return null;
+        }
+        if (newKeys) {
+            addTask(target.primaryKeyIndex(), Task.Kind.INDEX, false);
+        }
+        for (IndexDef index : indexes) {
+            if (rekeyed && index.unique()) {
+                addTask(index, Task.Kind.INDEX, false);
+            }
+        }
+        IndexDef rows = target.primaryKeyIndex()
+                .withName(target.name().name())
+                .withShape(new IndexShape(List.of(), false));
+        if (!newSteps.isEmpty()) {
+            stores.put(target.id(), addTask(rows, Task.Kind.COPY, rekeyed));
+        } else if (!checks.isEmpty() || IntStream.range(0, target.columns().size()).anyMatch(this::mayHaveNulls)) {
+            addTask(rows, Task.Kind.CHECK, false);
+        }
+        for (IndexDef index : newKeys ? target.indexes() : indexes) {
+            stores.put(index.id(), addTask(index, Task.Kind.INDEX, rekeyed));
+        }
+        target.foreignKeys().forEach(this::planForeignKey);
+        if (tasks.isEmpty() && foreignKeyIds.isEmpty()) {
+            return null;
+        }
+        TableRewriter.requireNoBuild(target, "alter");
+        JobDef job = new JobDef(
+                schema.nextId(), conversion(checks), tasks, foreignKeyIds, stores, new TreeMap<>(), null);
+        return new Plan(committed, job, foreignKeys);
+    }
+
+    private RowConversion conversion(List<CheckDef> checks) {
+        // The job embeds the types of the columns, which must therefore not change.
+        Stream.of(committed, target)
+                .flatMap(table -> table.columns().stream())
+                .flatMap(column -> column.typeDefinitions().stream())
+                .map(type -> statement.catalog().object(type.id()))
+                .filter(Objects::nonNull)
+                .forEach(type -> schema.lock(type, LockMode.ACCESS_SHARE));
+        RowConversion conversion = new RowConversion(
+                steps,
+                target,
+                checks,
+                environment(
+                        statement,
+                        checks.stream()
+                                .flatMap(check -> check.condition().uses().stream())
+                                .map(ObjectAddress::id)
+                                .toList()));
+        try {
+            conversion.compile();
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FEATURE_NOT_SUPPORTED) {
+                throw e;
+            }
+            recorder.requireBlocking("A job cannot repeat an expression: " + e.primaryMessage() + ".");
+        }
+        return conversion;
+    }
+
+    /** Returns the session's time zone and time, with the definitions of the types among some objects. */
+    static JobDef.Environment environment(RunningStatement statement, Collection<Long> objectIds) {
+        Map<Long, SchemaObject> types = new LinkedHashMap<>();
+        objectIds.forEach(id -> addType(statement.catalog(), id, types));
+        return new JobDef.Environment(
+                statement.transaction().evaluator().zone().getId(),
+                statement.transaction().evaluator().nowMicros(),
+                List.copyOf(types.values()));
+    }
+
+    private static void addType(Catalog catalog, long id, Map<Long, SchemaObject> types) {
+        SchemaObject type = catalog.object(id);
+        if (type != null && type.kind() == ObjectKind.TYPE && !types.containsKey(id)) {
+            if (type instanceof DomainDef) {
+                catalog.dependenciesOf(type).stream()
+                        .map(edge -> edge.referenced().id())
+                        .filter(used -> used != id)
+                        .forEach(used -> addType(catalog, used, types));
+            }
+            types.put(id, type);
+        }
+    }
+
+    /** Adds a task and returns its ID. A rekeyed index checks no uniqueness, because an earlier task does. */
+    private long addTask(IndexDef index, Task.Kind kind, boolean rekeyed) {
+        IndexShape shape = rekeyed ? index.shape().withUnique(false) : index.shape();
+        IndexDef hidden = new IndexDef(
+                schema.nextId(), index.name(), target.id(), shape, index.constraint() && shape.unique(), IndexState.BUILDING);
+        tasks.add(new Task(hidden, kind, rekeyed));
+        return hidden.id();
+    }
+
+    private boolean isRewritten(long columnNumber) {
+        return newSteps.stream().anyMatch(step -> step.rewrites((int) columnNumber));
+    }
+
+    private boolean hasNewKeys(IndexDef index) {
+        IndexEntries entries = target.entries(index);
+        return (committed.index(index.id()) == null && !stores.containsKey(index.id()))
+                || IntStream.range(0, target.columns().size())
+                        .anyMatch(ordinal -> isRewritten(target.columnNumber(ordinal)) && entries.usesColumn(ordinal));
+    }
+
+    private boolean needsCheck(CheckDef check) {
+        return check.validated()
+                && !check.notNull()
+                && (known.checks().stream().noneMatch(old -> old.id() == check.id() && old.validated())
+                        || check.condition().uses().stream()
+                                .anyMatch(used -> used.kind() == ObjectKind.COLUMN && isRewritten(used.part())));
+    }
+
+    private boolean mayHaveNulls(int ordinal) {
+        ColumnDef column = target.columns().get(ordinal);
+        int before = ordinalIn(known, target, ordinal);
+        return !column.nullable()
+                && (before < 0
+                        ? target.missingValue(ordinal) == null
+                        : known.columns().get(before).nullable());
+    }
+
+    /** Returns the ordinal that a column has in an earlier definition of its table, or -1 if it was added later. */
+    private static int ordinalIn(TableDef earlier, TableDef table, int ordinal) {
+        return IntStream.range(0, earlier.columns().size())
+                .filter(i -> earlier.columnNumber(i) == table.columnNumber(ordinal))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /** Returns the committed ordinals of columns, or null if one is new or gets other values. */
+    private @Nullable List<Integer> committedColumns(TableDef table, List<Integer> ordinals) {
+        TableDef earlier = statement.tip().catalog().table(table.id());
+        List<Step> rewrites = statement.transaction().deferred().rewritesOf(table.id());
+        List<Integer> found = new ArrayList<>();
+        for (int ordinal : ordinals) {
+            found.add(earlier == null ? -1 : ordinalIn(earlier, table, ordinal));
+            if (rewrites.stream()
+                    .anyMatch(step -> step.rewrites(table.columnNumber(ordinal)) && !step.preservesValues())) {
+                return null;
+            }
+        }
+        return found.contains(-1) ? null : found;
+    }
+
+    private boolean isNewAndNull(int ordinal) {
+        return ordinalIn(committed, target, ordinal) < 0
+                && Stream.concat(steps.stream().map(Step::before), Stream.of(target))
+                        .allMatch(table -> ordinalIn(table, target, ordinal) < 0
+                                || table.missingValue(ordinalIn(table, target, ordinal)) == null)
+                && steps.stream().noneMatch(step -> step.rewrites(target.columnNumber(ordinal)));
+    }
+
+    private void planForeignKey(ForeignKeyDef key) {
+        ForeignKeyDef before = known.foreignKey(key.id());
+        if (!key.isValidated()
+                || (before != null && before.isValidated())
+                || key.columns().stream().anyMatch(this::isNewAndNull)) {
+            return;
+        }
+        foreignKeyIds.add(key.id());
+        if (committed.foreignKey(key.id()) != null) {
+            return; // Writers already enforce it as NOT VALID.
+        }
+        TableDef parent = Objects.requireNonNull(statement.catalog().table(key.referencedTableId()));
+        TableDef committedParent = statement.tip().catalog().table(parent.id());
+        List<Integer> columns = committedColumns(target, key.columns());
+        if (columns == null
+                || committedParent == null
+                || !statement.transaction().deferred().covers(parent.id())
+                || (!key.referencesPrimaryKey() && committedParent.index(key.referencedIndexId()) == null)
+                || !committedParent
+                        .referencedColumns(key)
+                        .equals(committedColumns(parent, parent.referencedColumns(key)))) {
+            recorder.requireBlocking(
+                    "Foreign key \"" + key.name() + "\" uses values or a key that the transaction has changed.");
+            return;
+        }
+        addTemporaryKey(key, columns);
+    }
+
+    /** Makes writers enforce a key during the job. It has no actions, because the job may still fail. */
+    private void addTemporaryKey(ForeignKeyDef key, List<Integer> columns) {
+        String name = committed.hasConstraint(key.name()) ? key.name() + "_" + key.id() : key.name();
+        OptionalLong supporting = SupportingIndex.find(committed, columns);
+        long indexId = supporting.orElseGet(schema::nextId);
+        if (supporting.isEmpty()) {
+            IndexShape shape = SupportingIndex.spec(name, columns).shape();
+            foreignKeys.add(new CatalogChange.CreateIndex(
+                    new IndexDef(indexId, name, target.id(), shape, true, IndexState.BUILDING)));
+        }
+        foreignKeys.add(new CatalogChange.AddForeignKey(
+                target.id(),
+                new ForeignKeyDef(
+                        key.id(),
+                        name,
+                        columns,
+                        key.referencedTableId(),
+                        key.referencedIndexId(),
+                        ReferentialAction.NO_ACTION,
+                        ReferentialAction.NO_ACTION,
+                        key.deferrable(),
+                        key.initiallyDeferred(),
+                        indexId,
+                        supporting.isEmpty() ? ForeignKeyState.BUILDING : ForeignKeyState.VALIDATING)));
+    }
+}

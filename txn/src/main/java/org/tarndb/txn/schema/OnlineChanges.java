@@ -1,0 +1,188 @@
+package org.tarndb.txn.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.ddl.JobConflicts;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.Jobs;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.DdlRecorder;
+import org.tarndb.txn.statement.DeferredDdl;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.view.VersionReadView;
+
+/** The jobs of one transaction: their start, the cut-over of provisional ones, and their removal. Not thread-safe. */
+public final class OnlineChanges {
+    private final TransactionState transaction;
+    private final Jobs jobs;
+    private final List<Job> provisional = new ArrayList<>();
+
+    public OnlineChanges(TransactionState transaction, Jobs jobs) {
+        this.transaction = transaction;
+        this.jobs = jobs;
+    }
+
+    /** Runs DDL without locks or passes over rows, undoes it, and returns what it would do. */
+    public DdlPlan explain(RunningStatement statement, Runnable ddl) {
+        TransactionState.Mark before = transaction.mark();
+        DdlRecorder recorder = statement.record(true);
+        DdlPlan plan = recorder.plan(
+                plan(statement, recorder, ddl).stream().map(JobPlanner.Plan::job).toList());
+        transaction.restore(before);
+        return plan;
+    }
+
+    private List<JobPlanner.Plan> plan(RunningStatement statement, DdlRecorder recorder, Runnable ddl) {
+        removeUndone(); // The statement may have restarted.
+        ddl.run();
+        JobConflicts.check(statement.tip().catalog(), statement.catalog());
+        return JobPlanner.plan(statement, recorder);
+    }
+
+    /** Moves the changes of DDL to a new job. Returns null, and leaves them in the transaction, if it needs none. */
+    public @Nullable Job start(RunningStatement statement, JobSettings settings, Runnable ddl) {
+        if (!transaction.changes().isEmpty()) {
+            throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "an online change cannot follow other changes");
+        }
+        TransactionState.Mark before = transaction.mark();
+        DdlRecorder recorder = statement.record(false);
+        List<JobPlanner.Plan> plans = plan(statement, recorder, ddl);
+        if (plans.isEmpty()) {
+            return null;
+        }
+        if (plans.size() > 1 || !transaction.changes().writeSet().isEmpty()) {
+            recorder.requireBlocking("The statement must read the rows of several tables.");
+        }
+        JobPlanner.Plan plan = plans.get(0);
+        DeferredDdl deferred = transaction.deferred();
+        JobDef job = plan.job()
+                .withCompletion(new JobDef.Completion(
+                        CatalogChange.encode(transaction.changes().catalogChanges()),
+                        List.copyOf(deferred.locks().keySet()),
+                        recorder.locks().keySet().stream()
+                                .filter(id -> !deferred.covers(id))
+                                .toList(),
+                        newNames(statement, plan.job().target())));
+        Job started = register(statement, plan, job.withOptions(settings.toOptions()));
+        transaction.restore(before);
+        return started;
+    }
+
+    private static List<ObjectName> newNames(RunningStatement statement, TableDef target) {
+        Catalog own = statement.catalog();
+        Catalog committed = statement.tip().catalog();
+        return Stream.of(
+                        Stream.of(target.name()),
+                        Stream.concat(target.indexes().stream(), Stream.of(target.primaryKeyIndex()))
+                                .map(index -> new ObjectName(target.name().schema(), index.name())),
+                        own.sequencesOf(target).stream().map(sequence -> sequence.name()))
+                .flatMap(names -> names)
+                .filter(name -> own.isNameInUse(name) && !committed.isNameInUse(name))
+                .toList();
+    }
+
+    private Job register(RunningStatement statement, JobPlanner.Plan plan, JobDef job) {
+        TableDef table = plan.table();
+        if (transaction.context().stores.engineOf(table) == TableEngine.MEMORY
+                && job.tasks().stream().anyMatch(task -> task.kind() == JobDef.Task.Kind.COPY)) {
+            // Fails, like the blocking form, if a second copy of the rows exceeds the memory limit.
+            transaction.reserveMemory(
+                    Objects.requireNonNull(statement.tip().table(table.id())).rows().heapBytes());
+        }
+        table.withJob(job).entries().forEach(entries -> entries.compile());
+        return jobs.startAlteration(table, job, plan.foreignKeys(), statement.cancellation());
+    }
+
+    /** Runs DDL, and then the provisional jobs that it needs. */
+    public void build(RunningStatement statement, JobSettings settings, Consumer<JobStatus> listener, Runnable ddl) {
+        for (JobPlanner.Plan plan : plan(statement, statement.record(false), ddl)) {
+            Job job = register(statement, plan, plan.job().withOptions(settings.toOptions()));
+            provisional.add(job);
+            transaction.setChanges(transaction.changes().withJob(job.tableId(), job.id()));
+            Cancellation stop = transaction.abortSignal().newChild();
+            try (Cancellation.Registration registration = stop.follow(statement.cancellation())) {
+                job.awaitReady(stop, listener);
+            }
+            transaction.advanceReadVersion(statement.tip());
+        }
+        transaction.discardOwnSnapshot(); // It has provided no rows, and lacks those written during the jobs.
+    }
+
+    /** Takes the deferred locks, and makes the transaction read the stores of its jobs. */
+    public void cutOver(RunningStatement statement) {
+        DeferredDdl deferred = transaction.deferred();
+        deferred.locks().forEach((id, mode) -> statement.lock(LockKey.table(id), mode));
+        deferred.locks().forEach((id, mode) -> {
+            TableDef table = statement.catalog().table(id);
+            CatalogChange.CutOver cutOver = transaction.changes().cutOverOf(id);
+            if (table != null && mode == LockMode.ACCESS_EXCLUSIVE) {
+                statement.includeNewestRows(table);
+            }
+            if (table != null && cutOver != null) {
+                adoptStores(statement, table, cutOver);
+            }
+        });
+        transaction.advanceReadVersion(statement.tip());
+        transaction.setDeferred(DeferredDdl.NONE);
+    }
+
+    private void adoptStores(RunningStatement statement, TableDef table, CatalogChange.CutOver cutOver) {
+        statement.awaitConfirmed(statement.tip());
+        DatabaseVersion tip = statement.tip();
+        TableDef committed = Objects.requireNonNull(tip.catalog().table(table.id()));
+        TableVersion data = cutOver.applyTo(committed, Objects.requireNonNull(tip.table(table.id())));
+        if (statement.isStale(table, tip)
+                && committed.jobs().stream()
+                        .flatMap(job -> job.tasks().stream())
+                        .anyMatch(task -> task.kind() != JobDef.Task.Kind.INDEX)) {
+            throw VersionReadView.staleTableError(table);
+        }
+        Changes changes = transaction.changes();
+        if (cutOver.lastJobIn(committed).stores().containsKey(table.id())) {
+            changes = changes.withWriteSet(changes.writeSet().withBase(table.id(), data));
+        } else {
+            for (IndexDef index : table.indexes()) {
+                IndexVersion built = data.index(index.id());
+                if (built != null && committed.index(index.id()) == null) {
+                    changes = changes.withEntries(index.id(), built.entries());
+                }
+            }
+        }
+        transaction.setChanges(changes);
+    }
+
+    /** Removes the provisional jobs of statements that have been undone. */
+    public void removeUndone() {
+        for (Job job : List.copyOf(provisional).stream().sorted((a, b) -> Long.compare(b.id(), a.id())).toList()) {
+            CatalogChange.CutOver cutOver = transaction.changes().cutOverOf(job.tableId());
+            if (cutOver == null || !cutOver.jobIds().contains(job.id())) {
+                provisional.remove(job);
+                job.cancel("its statement or transaction was rolled back");
+                job.awaitRemoval();
+            }
+        }
+    }
+}
