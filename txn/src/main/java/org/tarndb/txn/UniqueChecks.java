@@ -2,6 +2,8 @@ package org.tarndb.txn;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
+import java.util.Objects;
+import org.tarndb.txn.index.KeyHints;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -101,19 +103,13 @@ final class UniqueChecks {
                 throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
             }
             statement.awaitDecided(tip);
-            // Check the row directly: beyond a build cursor it has no index entry, and it has now left the limbo.
-            byte[] now = statement.rowIn(statement.tip(), added.table, holder);
-            if (now != null && sameVersion(now, row) && isConfirmed(added, holder, now)) {
-                RowWriter.requireVisible(transaction, view, added.table, holder, now);
-                throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
-            }
         }
     }
 
     /** If an unconfirmed commit freed the key, makes later statements read that commit too. */
     private void advanceIfFreed(DatabaseVersion tip, AddedKey added, SortedStore own) {
         DatabaseVersion confirmed = statement.confirmed();
-        if (confirmed.csn() < tip.csn() && findInIndex(confirmed, added, own) != null) {
+        if (confirmed.csn() < tip.csn() && findConflict(confirmed, added, own) != null) {
             transaction.advanceReadVersion(tip);
         }
     }
@@ -123,19 +119,34 @@ final class UniqueChecks {
     }
 
     /** Returns the row key of another row with the unique key, ignoring rows in the write set, or null. */
-    private byte @Nullable [] findConflict(DatabaseVersion tip, AddedKey added, SortedStore own) {
-        byte[] holder = findInIndex(tip, added, own);
-        return holder != null || added.index.index().isActive()
-                ? holder
-                : transaction
-                        .context()
-                        .pipeline
-                        .findPreparedDuplicate(added.table, added.index, added.key, added.rowKey, own);
+    private byte @Nullable [] findConflict(DatabaseVersion database, AddedKey added, SortedStore own) {
+        if (transaction.changes().writeSet().isTruncated(added.table.id())) {
+            return null; // All rows are in the write set.
+        }
+        long indexId = added.index.index().id();
+        TableVersion data = database.table(added.table.id());
+        IndexVersion index = data == null ? null : data.index(indexId);
+        if (data == null || index == null) {
+            return findIn(transaction.changes().builtIndexes().getOrDefault(indexId, SortedStore.empty()), added, own);
+        }
+
+        byte[] holder = findIn(index.entries(), added, own);
+        if (holder != null || index.isComplete()) {
+            return holder;
+        }
+        holder = findIn(index.writtenKeys(), added, own);
+        KeyHints hints = transaction.context().pipeline.keyHints().get(indexId);
+        if (holder != null || hints == null) {
+            return holder;
+        }
+        // The rows may use a newer layout than the statement's table definition.
+        TableDef table = Objects.requireNonNull(database.catalog().table(added.table.id()));
+        IndexEntries entries = table.entries(Objects.requireNonNull(table.index(indexId)));
+        return hints.findHolder(entries, data.rows(), added.key, rowKey -> own.get(rowKey) != null);
     }
 
-    private byte @Nullable [] findInIndex(DatabaseVersion version, AddedKey added, SortedStore own) {
-        Cursor<byte[]> entries = entries(version, added).lookup(added.key);
-        while (entries.next()) {
+    private static byte @Nullable [] findIn(SortedStore store, AddedKey added, SortedStore own) {
+        for (Cursor<byte[]> entries = store.lookup(added.key); entries.next(); ) {
             byte[] holder = added.index.rowKey(entries);
             if (!Arrays.equals(holder, added.rowKey) && own.get(holder) == null) {
                 return holder;
@@ -144,17 +155,4 @@ final class UniqueChecks {
         return null;
     }
 
-    private SortedStore entries(DatabaseVersion database, AddedKey added) {
-        long indexId = added.index.index().id();
-        if (transaction.changes().writeSet().isTruncated(added.table.id())) {
-            return SortedStore.empty(); // All rows are in the write set.
-        }
-        TableVersion table = database.table(added.table.id());
-        IndexVersion version = table == null ? null : table.index(indexId);
-        if (version != null) {
-            return version.entries();
-        }
-        SortedStore built = transaction.changes().builtIndexes().get(indexId);
-        return built == null ? SortedStore.empty() : built;
-    }
 }

@@ -25,7 +25,7 @@ final class OrderWriter implements AutoCloseable {
     enum UniqueIndexState {
         /** The database must accept duplicates. The writer rolls them back. */
         ABSENT,
-        /** The database must reject duplicates of rows that are already indexed. The writer rolls back the others. */
+        /** The database rejects most duplicates. The writer rolls back the others. */
         BUILDING,
         /** The writer commits the duplicates that the database accepts, so the build must fail. */
         EXPECTED_TO_FAIL,
@@ -49,9 +49,6 @@ final class OrderWriter implements AutoCloseable {
     private final List<Long> committedDuplicates = new ArrayList<>();
     private volatile UniqueIndexState uniqueIndexState = UniqueIndexState.ABSENT;
     private long nextReferenceSeed;
-
-    /** The highest key whose reference was rejected as a duplicate. The build has indexed all rows up to this key. */
-    private long highestIndexedKey;
 
     OrderWriter(int id, WorkloadOptions options, Target target, Ledger ledger, boolean rollbacksExpected)
             throws SQLException {
@@ -157,15 +154,11 @@ final class OrderWriter implements AutoCloseable {
         if (state == UniqueIndexState.EXPECTED_TO_FAIL) {
             commitDuplicate(key, duplicate, statistics);
         } else if (tryInsertAndRollBack(key, duplicate, statistics)) {
-            // A journal failure can roll back a build step, which removes rows from the index again.
-            boolean indexed = originalKey <= highestIndexedKey && !rollbacksExpected;
-            if (state == UniqueIndexState.ACTIVE || (state == UniqueIndexState.BUILDING && indexed)) {
+            if (state == UniqueIndexState.ACTIVE) {
                 throw new IllegalStateException("unique index accepted a duplicate of order " + originalKey);
             }
         } else if (state == UniqueIndexState.ABSENT && uniqueIndexState == UniqueIndexState.ABSENT) {
             throw new IllegalStateException("duplicate reference was rejected without a unique index");
-        } else {
-            highestIndexedKey = Math.max(highestIndexedKey, originalKey);
         }
     }
 

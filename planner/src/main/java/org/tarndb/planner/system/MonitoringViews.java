@@ -237,7 +237,9 @@ final class MonitoringViews {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
                 for (NamedStore named : NamedStore.allOf(database.confirmedVersion())) {
-                    rows.add(storageRow(named, database.stores().engineOf(named.table())));
+                    if (!named.isWrittenKeys()) {
+                        rows.add(storageRow(named, database.stores().engineOf(named.table())));
+                    }
                 }
             }
             return rows;

@@ -103,6 +103,9 @@ public final class Checkpoint {
                 StoreCodec.write(out.putVarint(index.indexId()), index.entries());
                 out.putBoolean(index.isComplete())
                         .putBytes(Objects.requireNonNullElse(index.cursor().key(), Run.NO_VALUE));
+                if (!index.isComplete()) {
+                    StoreCodec.write(out, index.writtenKeys());
+                }
             }
         }
     }
@@ -175,7 +178,8 @@ public final class Checkpoint {
     private static TableVersion readTable(ByteReader in, RunDirectory directory) {
         TableVersion table = TableVersion.empty().withRows(StoreCodec.read(in, directory));
         for (int i = in.getCount(); i > 0; i--) {
-            table = table.withIndex(new IndexVersion(in.getVarint(), StoreCodec.read(in, directory), readCursor(in)));
+            IndexVersion index = new IndexVersion(in.getVarint(), StoreCodec.read(in, directory), readCursor(in));
+            table = table.withIndex(index.isComplete() ? index : index.withWrittenKeys(StoreCodec.read(in, directory)));
         }
         return table;
     }

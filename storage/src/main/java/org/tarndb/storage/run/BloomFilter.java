@@ -7,7 +7,7 @@ import net.jpountz.xxhash.XXHashFactory;
  * A blocked Bloom filter with about 1 % false positives. All probes for a key fall into one cache line (F. Putze, P.
  * Sanders and J. Singler, "Cache-, Hash- and Space-Efficient Bloom Filters", 2007).
  */
-final class BloomFilter extends Page {
+public final class BloomFilter extends Page {
     private static final XXHash64 HASH = XXHashFactory.safeInstance().hash64();
     private static final int BITS_PER_KEY = 10;
     private static final int PROBES = 6;
@@ -25,7 +25,8 @@ final class BloomFilter extends Page {
         this.lines = length / LINE_BYTES;
     }
 
-    static long hash(byte[] key, int start, int end) {
+    /** Returns a 64-bit hash of {@code key[start, end)}. */
+    public static long hash(byte[] key, int start, int end) {
         return HASH.hash(key, start, end - start, 0);
     }
 

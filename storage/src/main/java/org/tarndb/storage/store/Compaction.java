@@ -130,7 +130,7 @@ public final class Compaction implements AutoCloseable {
         reusesRun = isReusable(run);
         KeyRange range = new KeyRange(position, false, reusesRun ? run.firstKey() : run.lastKey(), !reusesRun);
         return new MergeCursor(
-                inputs.stream().map(layer -> layer.uncachedCursor(range)).toList(), false, null);
+                inputs.stream().map(layer -> layer.uncachedCursor(range, false)).toList(), false, null);
     }
 
     private boolean isReusable(Run run) {
@@ -140,7 +140,7 @@ public final class Compaction implements AutoCloseable {
                 && Arrays.compareUnsigned(position, run.firstKey()) < 0
                 && inputs.stream()
                         .allMatch(layer -> layer.runs.contains(run)
-                                || !layer.uncachedCursor(range).next());
+                                || !layer.uncachedCursor(range, false).next());
     }
 
     private boolean endSlice() {

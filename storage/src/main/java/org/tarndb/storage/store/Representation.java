@@ -55,15 +55,15 @@ record Representation(Memtable memtable, LayerStack stack) {
         return new MergeCursor(inputs, descending, stack.skippedTombstones);
     }
 
-    Cursor<byte[]> uncachedCursor(KeyRange range) {
+    Cursor<byte[]> uncachedCursor(KeyRange range, boolean descending) {
         if (!stack.layered) {
-            return memtable.cursor(range, false);
+            return memtable.cursor(range, descending);
         }
         List<Cursor<byte[]>> inputs = new ArrayList<>();
         for (Layer layer : layers()) {
-            inputs.add(layer instanceof RunLayer runs ? runs.uncachedCursor(range) : layer.cursor(range, false));
+            inputs.add(layer instanceof RunLayer runs ? runs.uncachedCursor(range, descending) : layer.cursor(range, descending));
         }
-        return new MergeCursor(inputs, false, new AtomicLong());
+        return new MergeCursor(inputs, descending, new AtomicLong());
     }
 
     /** Returns the same content with the memtable moved into a new stack. */

@@ -60,8 +60,8 @@ final class RunLayer implements Layer {
         return new RunCursor(runs, range, descending, true);
     }
 
-    Cursor<byte[]> uncachedCursor(KeyRange range) {
-        return new RunCursor(runs, range, false, false);
+    Cursor<byte[]> uncachedCursor(KeyRange range, boolean descending) {
+        return new RunCursor(runs, range, descending, false);
     }
 
     @Override

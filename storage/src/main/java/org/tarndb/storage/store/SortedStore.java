@@ -65,7 +65,11 @@ public final class SortedStore {
 
     /** Returns an ascending cursor that bypasses the block cache, for a long scan that is not repeated. */
     public Cursor<byte[]> uncachedCursor(KeyRange range) {
-        return representation.uncachedCursor(range);
+        return uncachedCursor(range, false);
+    }
+
+    public Cursor<byte[]> uncachedCursor(KeyRange range, boolean descending) {
+        return representation.uncachedCursor(range, descending);
     }
 
     /** Returns the index entries with a key, using Bloom filters. The key must include all key columns of the index. */

@@ -16,11 +16,16 @@ import org.tarndb.storage.store.SortedStore;
  * A store of a database version with the catalog objects that it belongs to.
  *
  * @param index the index, or null for the table's rows
+ * @param isWrittenKeys whether the store holds {@link IndexVersion#writtenKeys} instead of the index's entries
  */
-public record NamedStore(TableDef table, @Nullable IndexEntries index, SortedStore store) {
-    /** Returns the object ID of the index or the table. */
+public record NamedStore(TableDef table, @Nullable IndexEntries index, SortedStore store, boolean isWrittenKeys) {
+    public NamedStore(TableDef table, @Nullable IndexEntries index, SortedStore store) {
+        this(table, index, store, false);
+    }
+
+    /** Returns the object ID of the index or the table, negated for written keys. */
     public long id() {
-        return index == null ? table.id() : index.index().id();
+        return index == null ? table.id() : isWrittenKeys ? -index.index().id() : index.index().id();
     }
 
     /** Returns the stores of all tables and indexes, including indexes that are being built. */
@@ -30,7 +35,11 @@ public record NamedStore(TableDef table, @Nullable IndexEntries index, SortedSto
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
             stores.add(new NamedStore(table, null, data.rows()));
             for (IndexEntries index : table.entries()) {
-                stores.add(new NamedStore(table, index, indexOf(data, index).entries()));
+                IndexVersion contents = indexOf(data, index);
+                stores.add(new NamedStore(table, index, contents.entries()));
+                if (contents.writtenKeys() != SortedStore.empty()) {
+                    stores.add(new NamedStore(table, index, contents.writtenKeys(), true));
+                }
             }
         }
         return stores;
@@ -47,9 +56,13 @@ public record NamedStore(TableDef table, @Nullable IndexEntries index, SortedSto
                     tableId,
                     named.index == null
                             ? data.withRows(store)
-                            : data.withIndex(indexOf(data, named.index).withEntries(store)));
+                            : data.withIndex(named.replaceIn(indexOf(data, named.index), store)));
         }
         return result.withCsnsOf(version);
+    }
+
+    private IndexVersion replaceIn(IndexVersion contents, SortedStore replacement) {
+        return isWrittenKeys ? contents.withWrittenKeys(replacement) : contents.withEntries(replacement);
     }
 
     private static IndexVersion indexOf(TableVersion data, IndexEntries index) {
@@ -67,6 +80,7 @@ public record NamedStore(TableDef table, @Nullable IndexEntries index, SortedSto
                     stores.add(data.rows());
                     for (IndexVersion index : data.indexes()) {
                         stores.add(index.entries());
+                        stores.add(index.writtenKeys());
                     }
                 }
             }

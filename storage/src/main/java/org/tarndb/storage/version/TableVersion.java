@@ -44,7 +44,7 @@ public final class TableVersion {
     public boolean hasRuns() {
         boolean found = rows.hasRuns();
         for (IndexVersion index : indexes) {
-            found |= index.entries().hasRuns();
+            found |= index.entries().hasRuns() || index.writtenKeys().hasRuns();
         }
         return found;
     }

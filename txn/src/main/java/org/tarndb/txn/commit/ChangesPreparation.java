@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.storage.catalog.IndexDef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class ChangesPreparation implements Preparation {
     private final WriteSet allRows;
     private final List<SpilledRows> spilled = new ArrayList<>(0);
     private final SortSpace sorts;
+    private final Runnable cancellationCheck;
     private final @Nullable RecordSpool spool;
     private final Durability durability;
     private final @Nullable TransactionId id;
@@ -56,9 +58,6 @@ final class ChangesPreparation implements Preparation {
 
     private @Nullable JournalRecord record;
     private final boolean small;
-    /** The index entries of a large write set, computed outside the latch. */
-    private @Nullable WriteSetIndexes entries;
-
     private @Nullable DatabaseVersion base;
     private @Nullable DatabaseVersion applied;
     private Map<Long, PrefetchedRows> prefetched = Map.of();
@@ -74,6 +73,7 @@ final class ChangesPreparation implements Preparation {
             @Nullable Catalog checkedCatalog) {
         this.allRows = all.writeSet();
         this.sorts = transaction == null ? SortSpace.HEAP : transaction.sorts();
+        this.cancellationCheck = transaction == null ? () -> {} : transaction.abortSignal()::throwIfCancelled;
         this.spool = allRows.isSpilled() ? sorts.newSpool() : null;
         this.changes = spool == null
                 ? all
@@ -93,7 +93,7 @@ final class ChangesPreparation implements Preparation {
                         allRows.changes(i),
                         true,
                         sorts,
-                        transaction == null ? () -> {} : transaction.abortSignal()::throwIfCancelled));
+                        cancellationCheck));
             }
         }
     }
@@ -125,7 +125,6 @@ final class ChangesPreparation implements Preparation {
     }
 
     private void prepareSpilled(DatabaseVersion tip) {
-        computeEntries(tip);
         DatabaseVersion defined = ChangeApplier.apply(tip, changes.retainRows(tableId -> false), KeyGuard.NONE);
         spilled.forEach(rows -> rows.prepare(defined));
     }
@@ -146,6 +145,9 @@ final class ChangesPreparation implements Preparation {
             mayReadRuns = round >= ROUNDS_WITHOUT_READS;
             if (reads != null) {
                 reads.validate(pipeline.tip());
+            }
+            if (round == 0) {
+                checkHints(pipeline);
             }
             if (small && changes.catalogChanges().isEmpty()) {
                 prefetch(pipeline.tip(), transaction);
@@ -182,7 +184,6 @@ final class ChangesPreparation implements Preparation {
         DatabaseVersion from = base;
         DatabaseVersion computed = applied;
         DatabaseVersion tip = pipeline.tip();
-        WriteSetIndexes ownEntries = computeEntries(tip);
         DatabaseVersion rebased = from == null || computed == null
                 ? null
                 : Rebase.onto(
@@ -190,29 +191,27 @@ final class ChangesPreparation implements Preparation {
                         computed,
                         tip,
                         changes,
-                        ownEntries,
                         Math.max(REBASE_BUDGET, changes.writeSet().size()));
-        applied = rebased != null ? rebased : ChangeApplier.apply(tip, changes, pipeline.keyGuard());
+        applied = rebased != null ? rebased : ChangeApplier.apply(tip, changes, KeyGuard.NONE);
         base = tip;
     }
 
-    /** Precomputes the entries that later commits search under the latch while a unique index is being built. */
-    private WriteSetIndexes computeEntries(DatabaseVersion tip) {
-        WriteSetIndexes computed = entries == null ? new WriteSetIndexes(sorts, () -> {}) : entries;
-        entries = computed;
-        WriteSet writeSet = allRows;
-        Catalog catalog = changes.applyTo(tip.catalog());
-        for (int i = 0; i < writeSet.tableCount(); i++) {
-            TableDef table = catalog.table(writeSet.tableId(i));
-            if (table != null) {
-                for (IndexEntries index : table.entries()) {
-                    if (index.index().unique() && !index.index().isActive()) {
-                        computed.computableEntries(index, writeSet.changes(i));
-                    }
+    /** Rejects the duplicates that hints lead to. Statements have checked only the hints that existed at the time. */
+    private void checkHints(CommitPipeline pipeline) {
+        if (pipeline.keyHints().isEmpty()) {
+            return;
+        }
+        pipeline.keyHints().forEach((indexId, hints) -> {
+            DatabaseVersion tip = pipeline.tip();
+            Catalog catalog = changes.applyTo(tip.catalog());
+            for (int i = 0; i < allRows.tableCount(); i++) {
+                TableDef table = catalog.table(allRows.tableId(i));
+                IndexDef index = table == null ? null : table.index(indexId);
+                if (table != null && index != null) {
+                    hints.check(table.entries(index), allRows.baseIn(tip, table.id()).rows(), allRows.changes(i), cancellationCheck);
                 }
             }
-        }
-        return computed;
+        });
     }
 
     @Override
@@ -232,8 +231,7 @@ final class ChangesPreparation implements Preparation {
     private DatabaseVersion applyHeapChanges(DatabaseVersion tip, KeyGuard guard) {
         DatabaseVersion from = base;
         DatabaseVersion computed = applied;
-        WriteSetIndexes ownEntries = entries;
-        if (small || lastRound || from == null || computed == null || ownEntries == null) {
+        if (small || lastRound || from == null || computed == null) {
             if (!prefetched.isEmpty() && !prefetched.values().stream().allMatch(rows -> rows.appliesTo(tip))) {
                 throw new TipMovedException();
             }
@@ -242,7 +240,7 @@ final class ChangesPreparation implements Preparation {
         if (!mayReadRuns && writesRuns(tip, from)) {
             throw new TipMovedException();
         }
-        DatabaseVersion rebased = Rebase.onto(from, computed, tip, changes, ownEntries, REBASE_BUDGET);
+        DatabaseVersion rebased = Rebase.onto(from, computed, tip, changes, REBASE_BUDGET);
         if (rebased == null) {
             throw new TipMovedException();
         }
@@ -282,11 +280,6 @@ final class ChangesPreparation implements Preparation {
     @Override
     public Durability durability() {
         return durability;
-    }
-
-    @Override
-    public @Nullable WriteSetIndexes entries() {
-        return entries;
     }
 
     @Override

@@ -2,6 +2,8 @@ package org.tarndb.txn.commit;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
+import org.tarndb.txn.index.KeyHints;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -51,6 +53,7 @@ public final class CommitPipeline implements Journal.Listener {
     private final @Nullable Journal journal;
     private final boolean replicated;
     private final Set<ActiveTransaction> activeTransactions = ConcurrentHashMap.newKeySet();
+    private final Map<Long, KeyHints> keyHints = new ConcurrentHashMap<>();
     private final List<Runnable> roleListeners = new CopyOnWriteArrayList<>();
     private final LongUnaryOperator deadlines = this::deadlineNanos;
 
@@ -174,7 +177,7 @@ public final class CommitPipeline implements Journal.Listener {
                 transaction.abortSignal().throwIfCancelled();
             }
             PendingCommit commit =
-                    order.add(preparation, this::checkPreparedKeys, clock, deadlines, transaction != null);
+                    order.add(preparation, KeyGuard.NONE, clock, deadlines, transaction != null);
             if (transaction != null) {
                 transaction.setPendingDdl(List.of());
             }
@@ -243,8 +246,9 @@ public final class CommitPipeline implements Journal.Listener {
         return replicated;
     }
 
-    KeyGuard keyGuard() {
-        return this::checkPreparedKeys;
+    /** Returns the hints of the running unique index builds by index ID. A build adds and removes its own. */
+    public Map<Long, KeyHints> keyHints() {
+        return keyHints;
     }
 
     @Override
@@ -446,59 +450,6 @@ public final class CommitPipeline implements Journal.Listener {
             return versions;
         } finally {
             latch.unlock();
-        }
-    }
-
-    /**
-     * Searches the prepared commits for another row with a key of a unique index that is being built. The index itself
-     * does not contain rows beyond its build cursor. A row counts only if it is unchanged in the tip.
-     *
-     * @param ownChanges the caller's changes to the table; these rows are ignored
-     * @return the row key of the conflicting row, or null
-     */
-    public byte @Nullable [] findPreparedDuplicate(
-            TableDef table, IndexEntries index, byte[] key, byte[] rowKey, SortedStore ownChanges) {
-        List<PendingCommit> prepared = new ArrayList<>();
-        DatabaseVersion version;
-        latch.lock();
-        try {
-            order.limbo().forEach(prepared::add);
-            version = order.tip();
-        } finally {
-            latch.unlock();
-        }
-        // Prepared rows may use a newer row layout than the caller's table definition.
-        TableDef current = version.catalog().table(table.id());
-        IndexDef def = current == null ? null : current.index(index.index().id());
-        TableVersion tipTable = version.table(table.id());
-        if (current == null || def == null || tipTable == null) {
-            return null;
-        }
-        IndexEntries currentIndex = current.entries(def);
-        for (PendingCommit commit : prepared) {
-            SortedStore written = commit.writeSet().changesOf(table.id());
-            if (written.isEmpty()) {
-                continue;
-            }
-            Cursor<byte[]> entries =
-                    commit.entries().computableEntries(currentIndex, written).cursor(KeyRange.prefix(key));
-            while (entries.next()) {
-                byte[] holder = currentIndex.rowKey(entries);
-                if (!Arrays.equals(holder, rowKey)
-                        && ownChanges.get(holder) == null
-                        && sameVersion(tipTable.rows().get(holder), written.get(holder))) {
-                    return holder;
-                }
-            }
-        }
-        return null;
-    }
-
-    private void checkPreparedKeys(
-            TableDef table, IndexEntries index, byte[] key, byte[] rowKey, SortedStore ownChanges) {
-        byte[] holder = findPreparedDuplicate(table, index, key, rowKey, ownChanges);
-        if (holder != null) {
-            throw DuplicateKeys.uniqueViolation(table, index, key, holder);
         }
     }
 

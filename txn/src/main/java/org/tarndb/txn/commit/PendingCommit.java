@@ -25,9 +25,6 @@ public final class PendingCommit {
     private final Signal decided = new Signal();
     /** A waiter adds its signal here before it checks {@code decided}, so no wakeup is lost. */
     private final Queue<Signal> cancellableWaiters = new ConcurrentLinkedQueue<>();
-    /** Lazily initialized. The race is benign because the value is only a cache. */
-    private volatile @Nullable WriteSetIndexes entries;
-
     /** Written under the commit latch before the signal is set. */
     private volatile @Nullable TarnException rollbackCause;
 
@@ -48,7 +45,6 @@ public final class PendingCommit {
         this.before = before;
         this.version = version;
         this.preparation = preparation;
-        this.entries = preparation.entries();
         this.journaled = journaled;
         this.preparedNanos = preparedNanos;
         this.deadlines = deadlines;
@@ -84,16 +80,6 @@ public final class PendingCommit {
     /** Returns the time of the prepare on the pipeline's clock. */
     long preparedNanos() {
         return preparedNanos;
-    }
-
-    /** Returns the index entries of the write set. */
-    WriteSetIndexes entries() {
-        WriteSetIndexes cached = entries;
-        if (cached == null) {
-            cached = new WriteSetIndexes();
-            entries = cached;
-        }
-        return cached;
     }
 
     /** Returns whether the commit has a journal record to wait for. */

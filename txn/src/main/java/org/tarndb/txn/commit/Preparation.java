@@ -41,14 +41,9 @@ public interface Preparation {
         return false;
     }
 
-    /** Returns the changed rows, which later commits search for unique keys. */
+    /** Returns the changed rows. */
     default WriteSet writeSet() {
         return WriteSet.EMPTY;
-    }
-
-    /** Returns the index entries of the write set if they are precomputed, or null. */
-    default @Nullable WriteSetIndexes entries() {
-        return null;
     }
 
     /** Deletes the temporary files of the record, once the outcome is decided. May be called repeatedly. */

@@ -23,7 +23,6 @@ final class Rebase {
     private final DatabaseVersion applied;
     private final DatabaseVersion tip;
     private final Changes changes;
-    private final WriteSetIndexes entries;
     private long budget;
 
     private Rebase(
@@ -31,10 +30,8 @@ final class Rebase {
             DatabaseVersion applied,
             DatabaseVersion tip,
             Changes changes,
-            WriteSetIndexes entries,
             long budget) {
         this.changes = changes;
-        this.entries = entries;
         this.base = base;
         this.applied = applied;
         this.tip = tip;
@@ -45,7 +42,6 @@ final class Rebase {
      * Returns the tip with the differences between {@code base} and {@code applied} applied.
      *
      * @param changes the changes that turned {@code base} into {@code applied}
-     * @param entries the index entries of the write set
      * @param budget the maximum number of tree entries to copy
      * @return null if the budget is exceeded, an index was added or dropped, a build cursor moved, or both sides
      *     changed the catalog or wrote the same unique key
@@ -55,9 +51,8 @@ final class Rebase {
             DatabaseVersion applied,
             DatabaseVersion tip,
             Changes changes,
-            WriteSetIndexes entries,
             long budget) {
-        return new Rebase(base, applied, tip, changes, entries, budget).run();
+        return new Rebase(base, applied, tip, changes, budget).run();
     }
 
     private @Nullable DatabaseVersion run() {
@@ -102,7 +97,6 @@ final class Rebase {
         if (rows == null) {
             return null;
         }
-        checkKeysBeyondCursors(table, from, to); // Scans the same rows, so it stays within the budget.
         TableVersion result = to.withRows(rows);
         for (IndexVersion index : to.indexes()) {
             IndexVersion fromIndex = from.index(index.indexId());
@@ -110,11 +104,15 @@ final class Rebase {
             if (fromIndex == null || ownIndex == null || fromIndex.cursor() != index.cursor()) {
                 return null;
             }
-            SortedStore entries = mergeTree(fromIndex.entries(), ownIndex.entries(), index.entries());
-            if (entries == null || hasNewDuplicate(table, fromIndex, index, entries)) {
+            IndexDef def = table.index(index.indexId());
+            IndexEntries unique = def != null && def.unique() ? table.entries(def) : null;
+            SortedStore entries = mergeEntries(unique, fromIndex.entries(), ownIndex.entries(), index.entries());
+            SortedStore written =
+                    mergeEntries(unique, fromIndex.writtenKeys(), ownIndex.writtenKeys(), index.writtenKeys());
+            if (entries == null || written == null) {
                 return null;
             }
-            result = result.withIndex(index.withEntries(entries));
+            result = result.withIndex(index.withEntries(entries).withWrittenKeys(written));
         }
         return result;
     }
@@ -133,54 +131,27 @@ final class Rebase {
     }
 
     /**
-     * Returns whether a concurrent commit wrote one of the transaction's unique keys. Key locks normally prevent this,
-     * but statements that ran before an index was registered did not lock its keys.
+     * Merges index entries, or returns null if a concurrent commit wrote one of the transaction's unique keys. Key locks
+     * normally prevent this, but statements that ran before an index was registered did not lock its keys.
+     *
+     * @param unique the index if it is unique, and otherwise null
      */
-    private static boolean hasNewDuplicate(TableDef table, IndexVersion from, IndexVersion to, SortedStore entries) {
-        IndexDef def = table.index(to.indexId());
-        if (def == null || !def.unique()) {
-            return false;
+    private @Nullable SortedStore mergeEntries(
+            @Nullable IndexEntries unique, SortedStore from, SortedStore own, SortedStore to) {
+        SortedStore merged = mergeTree(from, own, to);
+        if (merged == null || unique == null) {
+            return merged;
         }
-        IndexEntries codec = table.entries(def);
-        DiffCursor<byte[]> diff = to.entries().changesSince(from.entries());
-        while (diff.next()) {
+        for (DiffCursor<byte[]> diff = to.changesSince(from); diff.next(); ) {
             byte[] entry = diff.key();
-            if (diff.after() != null && codec.mustBeUnique(entry)) {
-                byte[] key = Arrays.copyOf(entry, codec.keyLength(entry));
-                if (DuplicateKeys.findDuplicate(entries, codec, key, codec.rowKey(entry)) != null) {
-                    return true;
+            if (diff.after() != null && unique.mustBeUnique(entry)) {
+                byte[] key = Arrays.copyOf(entry, unique.keyLength(entry));
+                if (DuplicateKeys.findDuplicate(merged, unique, key, unique.rowKey(entry)) != null) {
+                    return null;
                 }
             }
         }
-        return false;
-    }
-
-    /**
-     * Checks rows written concurrently beyond a build cursor against the transaction's unique keys. These rows have no
-     * index entries, and key locks miss the conflict if the index was registered between the two writes.
-     */
-    private void checkKeysBeyondCursors(TableDef table, TableVersion from, TableVersion to) {
-        for (IndexEntries index : table.entries()) {
-            IndexVersion version = to.index(index.index().id());
-            if (index.index().unique() && version != null && !version.isComplete()) {
-                checkKeys(table, index, version, to.rows().changesSince(from.rows()));
-            }
-        }
-    }
-
-    private void checkKeys(TableDef table, IndexEntries index, IndexVersion version, DiffCursor<byte[]> others) {
-        SortedStore own = changes.writeSet().changesOf(table.id());
-        SortedStore ownEntries = entries.computableEntries(index, own);
-        while (others.next()) {
-            byte[] row = others.after();
-            byte[] key = row == null || version.cursor().covers(others.key()) ? null : index.keyIfComputable(row);
-            if (key != null && index.mustBeUnique(key)) {
-                byte[] holder = DuplicateKeys.findDuplicate(ownEntries, index, key, others.key());
-                if (holder != null && own.get(others.key()) == null) {
-                    throw DuplicateKeys.uniqueViolation(table, index, key, others.key());
-                }
-            }
-        }
+        return merged;
     }
 
     private @Nullable SortedStore mergeTree(SortedStore from, SortedStore own, SortedStore to) {

@@ -109,6 +109,7 @@ final class RowChangeApplier {
         private final IndexVersion version;
         private final boolean newlyBuilt;
         private final StoreEditor editor;
+        private final @Nullable StoreEditor writtenKeys;
         private final List<AddedKey> uniqueKeys = new ArrayList<>(0);
 
         IndexUpdate(IndexEntries index) {
@@ -121,6 +122,7 @@ final class RowChangeApplier {
             this.version = found;
             this.newlyBuilt = builtIndexIds.contains(found.indexId());
             this.editor = found.entries().edit();
+            this.writtenKeys = index.index().unique() && !found.isComplete() ? found.writtenKeys().edit() : null;
         }
 
         void apply(byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
@@ -137,27 +139,34 @@ final class RowChangeApplier {
             if (covered && written != null) {
                 editor.change(IndexEntries.join(written, rowKey), change.replaces(), change.value());
             }
+            if (writtenKeys != null && removed != null) {
+                writtenKeys.remove(IndexEntries.join(removed, rowKey));
+            }
             if (written != null && !change.replaces() && index.mustBeUnique(written)) {
                 uniqueKeys.add(new AddedKey(written, rowKey));
+                if (writtenKeys != null) {
+                    writtenKeys.insert(IndexEntries.join(written, rowKey), IndexEntries.NO_VALUE);
+                }
             }
         }
 
-        /** Checks the new keys against the index and, during a build, against prepared rows beyond the cursor. */
+        /** Checks the new keys against the index and against the keys written during its build. */
         IndexVersion finish() {
             SortedStore entries = editor.build();
+            SortedStore written = writtenKeys == null ? version.writtenKeys() : writtenKeys.build();
             for (int i = 0; guard != null && i < uniqueKeys.size(); i++) {
                 AddedKey added = uniqueKeys.get(i);
                 byte[] holder = prefetched != null && prefetched.isUnused(version, added.key)
                         ? null
                         : DuplicateKeys.findDuplicate(entries, index, added.key, added.rowKey);
+                if (holder == null && writtenKeys != null) {
+                    holder = DuplicateKeys.findDuplicate(written, index, added.key, added.rowKey);
+                }
                 if (holder != null) {
                     throw DuplicateKeys.uniqueViolation(table, index, added.key, holder);
                 }
-                if (!version.isComplete()) {
-                    guard.check(table, index, added.key, added.rowKey, changes);
-                }
             }
-            return version.withEntries(entries);
+            return version.withEntries(entries).withWrittenKeys(written);
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import java.util.function.BiFunction;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,6 +46,7 @@ final class SpilledRows {
     private final SortSpace sorts;
     private final Runnable cancellationCheck;
     private final Map<Long, IndexLayer> indexLayers = new HashMap<>();
+    private final Map<Long, UnaryOperator<SortedStore>> writtenKeyLayers = new HashMap<>();
     private @Nullable UnaryOperator<SortedStore> rowLayer;
 
     /** The rows whose unique keys are known not to conflict with the changes. */
@@ -74,6 +76,9 @@ final class SpilledRows {
         }
         for (IndexEntries index : table.entries()) {
             IndexVersion entries = indexIn(before, index);
+            if (index.index().unique() && !entries.isComplete() && !writtenKeyLayers.containsKey(entries.indexId())) {
+                writtenKeyLayers.put(entries.indexId(), writeWrittenKeys(index, before));
+            }
             if (applyTo(entries) == null) {
                 IndexLayer outdated = indexLayers.get(entries.indexId());
                 indexLayers.put(
@@ -102,7 +107,9 @@ final class SpilledRows {
             if (changed == null) {
                 return null;
             }
-            after = after.withIndex(changed);
+            UnaryOperator<SortedStore> written = index.isComplete() ? null : writtenKeyLayers.get(index.indexId());
+            after = after.withIndex(
+                    written == null ? changed : changed.withWrittenKeys(written.apply(index.writtenKeys())));
         }
         return checkConcurrentRows(table, before.rows(), after, bounded) ? version.withTable(tableId, after) : null;
     }
@@ -148,20 +155,41 @@ final class SpilledRows {
     }
 
     private UnaryOperator<SortedStore> writeIndex(IndexEntries index, TableVersion before) {
+        IndexVersion existing = indexIn(before, index);
+        return writeLayer(index, before.rows(), existing.entries(), existing.cursor(), (rowKey, change) -> change);
+    }
+
+    private UnaryOperator<SortedStore> writeWrittenKeys(IndexEntries index, TableVersion before) {
+        SortedStore existing = indexIn(before, index).writtenKeys();
+        return writeLayer(index, before.rows(), existing, BuildCursor.END, (rowKey, change) -> {
+            byte[] removed = change.removedKey();
+            byte[] added = change.replaces() ? null : change.writtenKey();
+            return new EntryChange(
+                    removed != null && existing.get(IndexEntries.join(removed, rowKey)) != null ? removed : null,
+                    added != null && index.mustBeUnique(added) ? added : null,
+                    IndexEntries.NO_VALUE,
+                    false);
+        });
+    }
+
+    /** Writes the changes to a store of entries, after {@code adjustment} has seen each with its row key. */
+    private UnaryOperator<SortedStore> writeLayer(
+            IndexEntries index,
+            SortedStore oldRows,
+            SortedStore existing,
+            BuildCursor cursor,
+            BiFunction<byte[], EntryChange, EntryChange> adjustment) {
         try (EntryChangeSorter sorter = new EntryChangeSorter(index, changes.size(), sorts, cancellationCheck)) {
             for (Cursor<byte[]> rows = changes.cursor(KeyRange.all()); rows.next(); ) {
                 cancellationCheck.run();
                 byte[] row = rows.value();
                 EntryChange change = EntryChange.of(
-                        index, rows.key(), before.rows().get(rows.key()), row == WriteSet.DELETED ? null : row, false);
+                        index, rows.key(), oldRows.get(rows.key()), row == WriteSet.DELETED ? null : row, false);
                 if (change != null) {
-                    sorter.add(rows.key(), change);
+                    sorter.add(rows.key(), adjustment.apply(rows.key(), change));
                 }
             }
-            IndexVersion existing = indexIn(before, index);
-            // An index that covers no rows accepts every key, which recovery relies on. Its build finds the duplicates.
-            boolean checked = checksUniqueness && existing.cursor() != BuildCursor.START;
-            return sorter.write(existing.cursor(), checked ? new UniqueCheck(index, existing.entries()) : entry -> {});
+            return sorter.write(cursor, checksUniqueness ? new UniqueCheck(index, existing) : entry -> {});
         }
     }
 
@@ -181,6 +209,7 @@ final class SpilledRows {
                 }
                 for (IndexEntries index : table.entries()) {
                     checkConcurrentRow(index, indexIn(after, index).entries(), others);
+                    checkConcurrentRow(index, indexIn(after, index).writtenKeys(), others);
                 }
             }
         }

@@ -33,6 +33,7 @@ final class VersionBytes {
         for (IndexVersion index : older.indexes()) {
             IndexVersion after = newer.index(index.indexId());
             bytes += index.entries().bytesNotIn(after == null ? SortedStore.empty() : after.entries());
+            bytes += index.writtenKeys().bytesNotIn(after == null ? SortedStore.empty() : after.writtenKeys());
         }
         return bytes;
     }

@@ -2,6 +2,7 @@ package org.tarndb.txn.job;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
+import org.tarndb.txn.index.KeyHints;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -47,6 +48,7 @@ final class IndexBuilder {
     private final JobPacer pacer;
 
     private long stepRows;
+    private @Nullable KeyHints hints;
     /** The cursor at which the next step starts unless a step is rolled back. Null before the first step. */
     private @Nullable BuildCursor expectedCursor;
 
@@ -68,6 +70,37 @@ final class IndexBuilder {
         this.pacer = pacer;
 
         this.stepRows = options.stepRows();
+    }
+
+    /** Lets writers find the unique keys beyond the build cursor. Returns early if the build is paused. */
+    void collectHints() {
+        try (Pin pin = sortSpace.stores().pin()) {
+            BuildState state = BuildState.find(pipeline.tip(), index);
+            if (state == null || state.index().isComplete() || !decidesUniqueness(state) || index.isReplacement()) {
+                return;
+            }
+            if (hints == null) {
+                hints = new KeyHints(state.rows().size(), sortBytes() / 2, sortSpace.memory());
+                pipeline.keyHints().put(index.id(), hints);
+            }
+            hints.collect(state.entries(), state.rows(), state.index().cursor(), () -> {
+                pacer.check();
+                return !pacer.isPaused();
+            });
+        }
+    }
+
+    void releaseHints() {
+        if (hints != null) {
+            pipeline.keyHints().remove(index.id(), hints);
+            hints.close();
+            hints = null;
+        }
+    }
+
+    /** Only the leader decides uniqueness, and only until the activation. */
+    private boolean decidesUniqueness(BuildState state) {
+        return index.unique() && pipeline.isLeader() && !state.isActive();
     }
 
     /** Indexes the next range of rows and prepares a commit that advances the build cursor past them. */
@@ -95,8 +128,7 @@ final class IndexBuilder {
                 state.rows().hasRuns() && !pacer.isOverdue()
                         ? Math.max(MIN_DURABLE_STEP_ROWS, total / DURABLE_STEPS + 1)
                         : total);
-        // Only the leader decides uniqueness, and only until the activation.
-        boolean unique = index.unique() && pipeline.isLeader() && !state.isActive();
+        boolean unique = decidesUniqueness(state);
         progress.setPhase(JobPhase.SCANNING);
         pacer.startScan(state.rowsCovered(), state.rows().size());
         BuildCursor end;
@@ -145,7 +177,8 @@ final class IndexBuilder {
 
     private long sortBytes() {
         long configured = pacer.settings().memoryBytes();
-        return configured == 0 ? options.sortMemoryBytes() : configured;
+        long bytes = configured == 0 ? options.sortMemoryBytes() : configured;
+        return hints == null ? bytes : Math.max(bytes / 2, bytes - hints.bytes());
     }
 
     private static Conflict conflict(IndexEntries entries, IndexLoader.Duplicate found) {

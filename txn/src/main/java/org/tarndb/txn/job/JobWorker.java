@@ -107,6 +107,7 @@ final class JobWorker implements Runnable {
             }
             return false;
         } finally {
+            builder.releaseHints();
             if (validator != null) {
                 validator.reset();
             }
@@ -167,6 +168,7 @@ final class JobWorker implements Runnable {
     /** Runs a step, or activates the index if it is complete. Returns true once the activation is confirmed. */
     private boolean advance() {
         build.pacer().awaitResume();
+        builder.collectHints();
         StepOutcome outcome = step();
         if (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(JobPhase.ACTIVATING);

@@ -101,7 +101,7 @@ final class StepCommit implements Preparation {
             }
         }
         return tip.withTable(
-                index.tableId(), state.tableVersion().withIndex(new IndexVersion(index.id(), tree.entries(), end)));
+                index.tableId(), state.tableVersion().withIndex(state.index().advance(tree.entries(), end)));
     }
 
     /** A listener that abandons the installation when it exceeds its row or time budget. */

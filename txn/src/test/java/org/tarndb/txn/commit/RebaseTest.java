@@ -90,7 +90,7 @@ class RebaseTest {
             DatabaseVersion applied = apply(base, own);
             DatabaseVersion tip = apply(base, randomWriteSet(random, 1, random.nextInt(50)));
             DatabaseVersion rebased =
-                    Rebase.onto(base, applied, tip, Changes.ofRows(own), new WriteSetIndexes(), 1_000);
+                    Rebase.onto(base, applied, tip, Changes.ofRows(own), 1_000);
             assertNotNull(rebased, "seed " + seed);
             assertEquals(contents(apply(tip, own)), contents(rebased), "seed " + seed);
             assertTrue(
@@ -109,7 +109,7 @@ class RebaseTest {
             DatabaseVersion base = apply(tip, randomWriteSet(random, 1, 50));
             WriteSet own = randomWriteSet(random, 0, 50);
             DatabaseVersion rebased =
-                    Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new WriteSetIndexes(), 1_000);
+                    Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 1_000);
             assertNotNull(rebased);
             assertEquals(contents(apply(tip, own)), contents(rebased), "seed " + seed);
         }
@@ -124,9 +124,9 @@ class RebaseTest {
             others = put(others, a, a);
         }
         DatabaseVersion tip = apply(base, others);
-        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new WriteSetIndexes(), 29));
+        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 29));
         assertNotNull(
-                Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new WriteSetIndexes(), 30),
+                Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 30),
                 "10 rows, 20 entries");
     }
 
@@ -136,7 +136,7 @@ class RebaseTest {
         DatabaseVersion base = empty();
         WriteSet own = put(WriteSet.EMPTY, 1, 7L);
         DatabaseVersion tip = apply(base, put(WriteSet.EMPTY, 2, 7L));
-        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new WriteSetIndexes(), 1_000));
+        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 1_000));
     }
 
     @Test
@@ -147,12 +147,12 @@ class RebaseTest {
                 9, "late", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING);
         DatabaseVersion registered =
                 ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.CreateIndex(late)), KeyGuard.NONE);
-        assertNull(Rebase.onto(base, apply(base, own), registered, Changes.ofRows(own), new WriteSetIndexes(), 1_000));
+        assertNull(Rebase.onto(base, apply(base, own), registered, Changes.ofRows(own), 1_000));
         TableVersion table = registered.table(1);
         assertNotNull(table);
         DatabaseVersion stepped = registered.withTable(1, table.withIndex(IndexVersion.empty(9)));
         assertNull(Rebase.onto(
-                registered, apply(registered, own), stepped, Changes.ofRows(own), new WriteSetIndexes(), 1_000));
+                registered, apply(registered, own), stepped, Changes.ofRows(own), 1_000));
     }
 
     /** The old and new trees share no nodes, so the budget would not bound the cost of comparing them. */
@@ -168,9 +168,9 @@ class RebaseTest {
         DatabaseVersion tip = ChangeApplier.apply(
                 base, Changes.ofCatalog(new CatalogChange.ActivateIndex(replacement)), KeyGuard.NONE);
         WriteSet own = put(WriteSet.EMPTY, 1, 7L);
-        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), new WriteSetIndexes(), 1_000));
+        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 1_000));
         assertNull(
-                Rebase.onto(tip, apply(tip, own), base, Changes.ofRows(own), new WriteSetIndexes(), 1_000),
+                Rebase.onto(tip, apply(tip, own), base, Changes.ofRows(own), 1_000),
                 "must also give up when the replacement is rolled back");
     }
 
@@ -183,32 +183,14 @@ class RebaseTest {
                 ChangeApplier.apply(empty(), Changes.ofCatalog(new CatalogChange.CreateIndex(late)), KeyGuard.NONE);
         WriteSet own = put(put(WriteSet.EMPTY, 1, 7L), 3, 8L);
         DatabaseVersion applied = apply(base, own);
-        TarnException e = assertThrows(
-                TarnException.class,
-                () -> Rebase.onto(
-                        base,
-                        applied,
-                        apply(base, put(WriteSet.EMPTY, 2, 7L)),
-                        Changes.ofRows(own),
-                        new WriteSetIndexes(),
-                        1_000));
-        assertEquals(ErrorCode.UNIQUE_VIOLATION, e.code());
-        assertTrue(String.valueOf(e.getMessage()).contains("late"), e.getMessage());
-        assertNull(
-                Rebase.onto(
-                        base,
-                        applied,
-                        apply(base, put(WriteSet.EMPTY, 2, 7L)),
-                        Changes.ofRows(own),
-                        new WriteSetIndexes(),
-                        0),
-                "rows beyond the budget must not be scanned");
+        DatabaseVersion tip = apply(base, put(WriteSet.EMPTY, 2, 7L));
+        assertNull(Rebase.onto(base, applied, tip, Changes.ofRows(own), 1_000));
+        assertEquals(ErrorCode.UNIQUE_VIOLATION, assertThrows(TarnException.class, () -> apply(tip, own)).code());
         assertNotNull(Rebase.onto(
                 base,
                 applied,
                 apply(base, put(WriteSet.EMPTY, 2, 9L)),
                 Changes.ofRows(own),
-                new WriteSetIndexes(),
                 1_000));
     }
 

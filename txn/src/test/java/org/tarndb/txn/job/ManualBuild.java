@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.env.Entropy;
@@ -32,6 +33,7 @@ public final class ManualBuild {
     private final ObjectName name;
     private final JobOptions options;
     private final DeterministicScheduler scheduler;
+    private @Nullable IndexBuilder hintOwner;
 
     public ManualBuild(TestDatabase db, ObjectName name, JobOptions options) {
         this.pipeline = db.pipeline();
@@ -57,6 +59,21 @@ public final class ManualBuild {
         return index.isActive()
                 ? Outcome.COMPLETE
                 : toOutcome(builder(index, onCheck).step());
+    }
+
+    /** Collects the hints of a unique index, which writers use until {@link #releaseHints}. */
+    public void collectHints() {
+        IndexDef index = pipeline.tip().catalog().index(name);
+        if (index != null) {
+            hintOwner = builder(index, () -> {});
+            hintOwner.collectHints();
+        }
+    }
+
+    public void releaseHints() {
+        if (hintOwner != null) {
+            hintOwner.releaseHints();
+        }
     }
 
     public Outcome activate() {

@@ -49,6 +49,21 @@ final class BuildDriver {
         model.register();
     }
 
+    void collectHints() {
+        if (!model.isRunning() && model.isRegistered()) {
+            manualBuild.collectHints();
+            simulation.pipeline().collectHints(setup.kind());
+        }
+    }
+
+    /** Leaves the hints to the build's own thread, which collects them again. */
+    private void releaseHints() {
+        if (!model.isRunning()) {
+            manualBuild.releaseHints();
+            simulation.pipeline().releaseHints();
+        }
+    }
+
     /** Runs a step. The schedule's events up to {@link Event#STEP_PREPARED} run during its scan. */
     void step() {
         if (model.isRunning() || !model.isStarted()) {
@@ -87,6 +102,7 @@ final class BuildDriver {
 
     void run() {
         if (model.isRegistered() && !model.isRunning()) {
+            releaseHints();
             thread().proceed();
             model.run();
         }
@@ -108,6 +124,7 @@ final class BuildDriver {
 
     void cancel() {
         ifActive(build -> {
+            releaseHints();
             build.cancel("scheduled event");
             model.cancel();
             simulation.settle();

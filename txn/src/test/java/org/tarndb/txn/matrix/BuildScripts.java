@@ -20,6 +20,13 @@ final class BuildScripts {
 
     private BuildScripts() {}
 
+    /** Returns {@link #FINISH} with hints that are collected before the first step. */
+    static Script finishWithHints() {
+        List<Event> all = new ArrayList<>(FINISH.events());
+        all.add(all.indexOf(Event.STEP_STARTED), Event.HINTS);
+        return new Script("B", all);
+    }
+
     /**
      * Returns the first {@code after} events of {@link #FINISH}, followed by {@code events}, the end of any step that
      * is still running, and a journal write.

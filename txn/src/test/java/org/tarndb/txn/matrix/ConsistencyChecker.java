@@ -3,6 +3,7 @@ package org.tarndb.txn.matrix;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -109,6 +110,14 @@ final class ConsistencyChecker {
                 IndexContents.expected(expected.rows.values(), row -> expected.cursor.covers(row.a), setup.kind()),
                 IndexContents.actual(table, index, version),
                 "entries must match the rows up to " + expected.cursor);
+        Predicate<Row> isWritten = row -> setup.unique()
+                && !expected.cursor.isEnd()
+                && expected.writtenKeys.contains(row.a)
+                && setup.kind().uniqueKey(row) != null;
+        assertEquals(
+                expected.rows.values().stream().filter(isWritten).count(),
+                version.writtenKeys().size(),
+                "the number of written keys");
     }
 
     private void takeSnapshot() {

@@ -69,7 +69,7 @@ class DuplicateMatrixTest {
                     .runInterleavings(
                             new TableSetup(testCase.rows, KeyKind.PLAIN, true, stepRows),
                             writer,
-                            BuildScripts.FINISH,
+                            stepRows == 1 ? BuildScripts.FINISH : BuildScripts.finishWithHints(),
                             stride(outcome),
                             simulation -> outcome.begin(simulation, "T"),
                             simulation -> checkEnd(simulation, testCase));

@@ -193,6 +193,7 @@ final class ModelBuild {
             return afterWait(waitingFor);
         }
         if (pendingPhase != null) {
+            pipeline.releaseHints();
             return remove();
         }
         return !paused && advance();
@@ -219,6 +220,7 @@ final class ModelBuild {
 
     private boolean advance() {
         attempted = true;
+        pipeline.collectHints(kind);
         Step step = beginStep();
         Set<Outcome> outcomes = outcomesOf(step);
         Outcome outcome = outcomes.contains(Outcome.DUPLICATE)

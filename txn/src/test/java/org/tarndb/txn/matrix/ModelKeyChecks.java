@@ -13,7 +13,6 @@ final class ModelKeyChecks {
     private final List<KeyClaim> claims = new ArrayList<>();
     private final ModelWait commitWait;
     private int checked;
-    private @Nullable Row awaitedHolder;
 
     ModelKeyChecks(ModelWriter writer) {
         this.writer = writer;
@@ -30,15 +29,15 @@ final class ModelKeyChecks {
         commitWait.clear();
     }
 
-    /** Runs the remaining checks. {@code indexVersion} is where the statement last read the index state. */
-    void run(@Nullable ModelVersion indexVersion) {
+    /** Runs the remaining checks. */
+    void run() {
         for (; checked < claims.size(); checked++) {
-            check(claims.get(checked), writer.wasBuilding(indexVersion));
+            check(claims.get(checked));
             commitWait.clear();
         }
     }
 
-    private void check(KeyClaim claim, boolean wasBuilding) {
+    private void check(KeyClaim claim) {
         Row row = writer.writeSet().get(claim.a);
         if (row == null || !claim.key.equals(writer.uniqueKey(row))) {
             return;
@@ -51,16 +50,12 @@ final class ModelKeyChecks {
         while (true) {
             if (commitWait.isSet()) {
                 commitWait.await();
-                failIfStillHeld(awaitedHolder);
             }
             ModelVersion tip = writer.tip();
-            Row holder = findIndexedHolder(tip, claim);
-            if (holder == null && wasBuilding) {
-                holder = writer.preparedHolder(tip, claim.key, claim.a);
-            }
+            Row holder = findHolder(tip, claim);
             if (holder == null) {
                 ModelVersion confirmed = writer.pipeline.confirmed();
-                if (confirmed.ordinal < tip.ordinal && findIndexedHolder(confirmed, claim) != null) {
+                if (confirmed.ordinal < tip.ordinal && findHolder(confirmed, claim) != null) {
                     writer.dependOn(tip);
                 }
                 return;
@@ -68,16 +63,7 @@ final class ModelKeyChecks {
             if (isConfirmed(holder)) {
                 throw new StatementSignal.Failure(ErrorCode.UNIQUE_VIOLATION);
             }
-            awaitedHolder = holder;
             commitWait.setTarget(tip);
-        }
-    }
-
-    /** Fails if the awaited row is now confirmed and still holds the key. */
-    private void failIfStillHeld(@Nullable Row holder) {
-        Row now = holder == null ? null : writer.tip().rows.get(holder.a);
-        if (now != null && now == holder && isConfirmed(now)) {
-            throw new StatementSignal.Failure(ErrorCode.UNIQUE_VIOLATION);
         }
     }
 
@@ -85,7 +71,7 @@ final class ModelKeyChecks {
         return writer.pipeline.confirmed().rows.get(row.a) == row;
     }
 
-    private @Nullable Row findIndexedHolder(ModelVersion version, KeyClaim claim) {
+    private @Nullable Row findHolder(ModelVersion version, KeyClaim claim) {
         for (Row other : version.rows.values()) {
             if (version.hasIndex()
                     && version.cursor.covers(other.a)
@@ -95,6 +81,6 @@ final class ModelKeyChecks {
                 return other;
             }
         }
-        return null;
+        return writer.unindexedHolder(version, claim.key, claim.a, other -> !writer.writeSet().containsKey(other.a));
     }
 }

@@ -1,5 +1,9 @@
 package org.tarndb.txn.matrix;
 
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.Objects;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +19,8 @@ final class ModelPipeline {
     private ModelVersion confirmed;
     private final List<ModelVersion> limbo = new ArrayList<>();
     private long lastOrdinal;
+    private @Nullable Set<@Nullable Object> hintedKeys;
+    private long lastHintedRow;
 
     ModelPipeline(NavigableMap<Long, Row> rows) {
         confirmed = ModelVersion.start(rows);
@@ -40,9 +46,36 @@ final class ModelPipeline {
         return versions;
     }
 
-    ModelVersion addRows(NavigableMap<Long, @Nullable Row> written) {
+    ModelVersion addRows(NavigableMap<Long, @Nullable Row> written, Function<Row, @Nullable Object> uniqueKey) {
         ModelVersion tip = tip();
-        return add(Kind.TRANSACTION, apply(tip.rows, written), tip.index, tip.cursor, written);
+        ModelVersion added = add(Kind.TRANSACTION, apply(tip.rows, written), tip.index, tip.cursor);
+        written.forEach((a, row) -> {
+            Row old = tip.rows.get(a);
+            if (tip.hasIndex() && row != null && (old == null || !Objects.equals(uniqueKey.apply(old), uniqueKey.apply(row)))) {
+                added.writtenKeys.add(a);
+            }
+        });
+        return added;
+    }
+
+    /** Collects the hints for the rows beyond the cursor, once per build. The few rows of a test form one range. */
+    void collectHints(KeyKind kind) {
+        ModelVersion tip = tip();
+        if (hintedKeys == null && tip.hasIndex() && !tip.cursor.isEnd()) {
+            hintedKeys = tip.rows.values().stream()
+                    .filter(row -> !tip.cursor.covers(row.a))
+                    .map(kind::uniqueKey)
+                    .collect(Collectors.toSet());
+            lastHintedRow = tip.rows.isEmpty() ? Long.MIN_VALUE : tip.rows.lastKey();
+        }
+    }
+
+    void releaseHints() {
+        hintedKeys = null;
+    }
+
+    boolean isHinted(Object key, long a) {
+        return hintedKeys != null && hintedKeys.contains(key) && a <= lastHintedRow;
     }
 
     /** Returns a copy of {@code rows} with a write set applied. A null value deletes the row. */
@@ -59,21 +92,23 @@ final class ModelPipeline {
     }
 
     ModelVersion addIndex(Kind kind, IndexState index, Cursor cursor) {
-        return add(kind, tip().rows, index, cursor, new TreeMap<>());
+        return add(kind, tip().rows, index, cursor);
     }
 
     /** Prepares a drop of the table. No writer can commit after it unless it rolls back. */
     ModelVersion dropTable() {
-        return add(Kind.DROPPED_TABLE, new TreeMap<>(), IndexState.ABSENT, Cursor.NOTHING, new TreeMap<>());
+        return add(Kind.DROPPED_TABLE, new TreeMap<>(), IndexState.ABSENT, Cursor.NOTHING);
     }
 
     private ModelVersion add(
             Kind kind,
             NavigableMap<Long, Row> rows,
             IndexState index,
-            Cursor cursor,
-            NavigableMap<Long, @Nullable Row> written) {
-        ModelVersion added = new ModelVersion(++lastOrdinal, kind, rows, index, cursor, written);
+            Cursor cursor) {
+        ModelVersion added = new ModelVersion(++lastOrdinal, kind, rows, index, cursor);
+        if (index != IndexState.ABSENT) {
+            added.writtenKeys.addAll(tip().writtenKeys);
+        }
         limbo.add(added);
         confirmReady();
         return added;

@@ -84,7 +84,7 @@ final class ModelStatement {
             insert(insertions.get(0));
             rowStarted = false;
         }
-        checks.run(indexVersion);
+        checks.run();
     }
 
     /** Starts a row change, which uses the indexes that the tip has at this point. */

@@ -1,5 +1,7 @@
 package org.tarndb.txn.matrix;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -57,8 +59,8 @@ final class ModelVersion {
     final NavigableMap<Long, Row> rows;
     final IndexState index;
     final Cursor cursor;
-    /** The commit's write set. A null value is a deletion. */
-    final NavigableMap<Long, @Nullable Row> written;
+    /** The primary keys of the rows that received their unique key after the registration. */
+    final Set<Long> writtenKeys = new HashSet<>();
 
     final boolean hasTable;
     final boolean journaled;
@@ -71,20 +73,18 @@ final class ModelVersion {
             Kind kind,
             NavigableMap<Long, Row> rows,
             IndexState index,
-            Cursor cursor,
-            NavigableMap<Long, @Nullable Row> written) {
+            Cursor cursor) {
         this.ordinal = ordinal;
         this.kind = kind;
         this.rows = Collections.unmodifiableNavigableMap(rows);
         this.index = index;
         this.cursor = cursor;
-        this.written = written;
         this.hasTable = kind != Kind.DROPPED_TABLE;
         this.journaled = kind != Kind.STEP;
     }
 
     static ModelVersion start(NavigableMap<Long, Row> rows) {
-        return new ModelVersion(0, Kind.START, rows, IndexState.ABSENT, Cursor.NOTHING, new TreeMap<>());
+        return new ModelVersion(0, Kind.START, rows, IndexState.ABSENT, Cursor.NOTHING);
     }
 
     boolean isConfirmable() {

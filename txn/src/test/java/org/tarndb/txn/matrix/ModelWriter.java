@@ -1,5 +1,6 @@
 package org.tarndb.txn.matrix;
 
+import java.util.function.Predicate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -91,11 +92,6 @@ final class ModelWriter {
     @Nullable
     Object uniqueKey(Row row) {
         return unique ? kind.uniqueKey(row) : null;
-    }
-
-    /** Returns whether the index is still being built in {@code version} and may therefore lack entries. */
-    boolean wasBuilding(@Nullable ModelVersion version) {
-        return version != null && version.index == ModelVersion.IndexState.BUILDING;
     }
 
     /** Returns the tip and records the transaction's dependency on it. */
@@ -222,7 +218,7 @@ final class ModelWriter {
         } else if (isDuplicate()) {
             error = ErrorCode.UNIQUE_VIOLATION;
         } else {
-            commit = pipeline.addRows(writeSet);
+            commit = pipeline.addRows(writeSet, this::uniqueKey);
         }
         end();
         if (error == null && commit != null) {
@@ -242,7 +238,7 @@ final class ModelWriter {
         return last;
     }
 
-    /** Checks uniqueness at prepare time against the tip's index and the rows of prepared transactions. */
+    /** Checks uniqueness at prepare time against the tip's index, its written keys and the hints. */
     private boolean isDuplicate() {
         ModelVersion tip = pipeline.tip();
         if (!tip.hasIndex()) {
@@ -250,38 +246,41 @@ final class ModelWriter {
         }
         NavigableMap<Long, Row> rows = ModelPipeline.apply(tip.rows, writeSet);
         for (Row row : rows.values()) {
-            Row old = tip.rows.get(row.a);
             Object key = uniqueKey(row);
-            if (writeSet.get(row.a) != row || key == null || (old != null && key.equals(uniqueKey(old)))) {
+            if (writeSet.get(row.a) != row || key == null || hadKey(tip, row.a, key)) {
                 continue;
             }
             boolean indexed = rows.values().stream()
-                    .anyMatch(other -> other.a != row.a && tip.cursor.covers(other.a) && key.equals(uniqueKey(other)));
-            if (indexed || preparedHolder(tip, key, row.a) != null) {
+                    .filter(other -> other.a != row.a && key.equals(uniqueKey(other)))
+                    .anyMatch(other -> tip.cursor.covers(other.a) || !hadKey(tip, other.a, key));
+            if (indexed || unindexedHolder(tip, key, row.a, other -> keepsKey(other, key)) != null) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Returns another prepared row with this key, which an incomplete index may not contain yet, or null. */
+    private boolean hadKey(ModelVersion version, long a, Object key) {
+        Row row = version.rows.get(a);
+        return row != null && key.equals(uniqueKey(row));
+    }
+
+    private boolean keepsKey(Row row, Object key) {
+        Row own = writeSet.containsKey(row.a) ? writeSet.get(row.a) : row;
+        return own != null && key.equals(uniqueKey(own));
+    }
+
+    /** Returns another row with this key that an incomplete index finds without an entry, or null. */
     @Nullable
-    Row preparedHolder(ModelVersion tip, Object key, long a) {
-        if (!tip.hasIndex() || tip.cursor.isEnd()) {
+    Row unindexedHolder(ModelVersion version, Object key, long a, Predicate<Row> counts) {
+        if (!version.hasIndex() || version.cursor.isEnd()) {
             return null;
         }
-        for (ModelVersion prepared : pipeline.limbo()) {
-            for (Row row : prepared.written.values()) {
-                if (row != null
-                        && row.a != a
-                        && !writeSet.containsKey(row.a)
-                        && tip.rows.get(row.a) == row
-                        && key.equals(uniqueKey(row))) {
-                    return row;
-                }
-            }
-        }
-        return null;
+        return version.rows.values().stream()
+                .filter(row -> row.a != a && key.equals(uniqueKey(row)) && counts.test(row))
+                .filter(row -> version.writtenKeys.contains(row.a) || pipeline.isHinted(key, row.a))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Aborts the transaction if it depends on {@code first} or a later version, which were rolled back. */
