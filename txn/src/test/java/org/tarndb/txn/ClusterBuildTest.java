@@ -192,6 +192,22 @@ class ClusterBuildTest {
         }
     }
 
+    @Test
+    void newLeaderRejectsDuplicates() {
+        start();
+        cluster.write((db, transaction) -> db.insert(transaction, 7, 7L));
+        node(0).client(() -> build(0).alter(settings -> settings.withMaxRowsPerSecond(1), Cancellation.never()));
+        cluster.replicate();
+        failOver(1);
+        assertEquals(ErrorCode.UNIQUE_VIOLATION, node(1).insert(8, 7).error());
+        release(1);
+        assertEquals(ErrorCode.UNIQUE_VIOLATION, node(1).insert(8, 6).error());
+
+        node(1).client(() -> build(1).alter(settings -> settings.withMaxRowsPerSecond(0), Cancellation.never()));
+        cluster.replicate();
+        finish(true);
+    }
+
     /** The leader admits a duplicate beyond its cursor, which the followers' complete copies must accept. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

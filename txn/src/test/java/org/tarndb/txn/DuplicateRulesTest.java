@@ -56,6 +56,28 @@ class DuplicateRulesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void d8RejectsKeyWrittenDuringBuildUnlessRolledBack(boolean confirmed) {
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            Writer early = fixture.writer().insert(7, 8L);
+            fixture.start(true);
+            Writer holder = fixture.writer().insert(8, 8L).prepare();
+            if (confirmed) {
+                holder.confirm();
+                fixture.runSteps(1);
+                Writer writer = fixture.writer();
+                writer.assertFails(ErrorCode.UNIQUE_VIOLATION, () -> fixture.db.insert(writer.transaction, 9, 8L));
+                writer.rollback();
+                early.assertPrepareFails(ErrorCode.UNIQUE_VIOLATION);
+            } else {
+                holder.failJournalWrite();
+                early.prepare().confirm();
+            }
+            fixture.finishSuccessfully();
+        }
+    }
+
     @Test
     void d2DuplicateDeletedInTimeIsIgnored() {
         try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {

@@ -1,8 +1,12 @@
 package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.storage.testkit.Call;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tarndb.storage.error.TarnException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -33,6 +37,7 @@ import org.tarndb.txn.job.ManualBuild;
 class LsmBuildTest {
     private static final int ROWS = 3_000;
     private static final int STEP_ROWS = 1_000;
+    private static final long UNCHANGED_ROW = STEP_ROWS + 900;
     private static final int MEMTABLE_BYTES = 32 << 10;
     private static final JobOptions STEPS = JobOptions.DEFAULT.withStepRows(STEP_ROWS);
 
@@ -179,7 +184,7 @@ class LsmBuildTest {
                 shiftKeys(ROWS);
                 shiftKeys(2 * ROWS);
                 write(transaction ->
-                        db.update(transaction, STEP_ROWS + 1, duplicate ? 2L * ROWS + STEP_ROWS + 900 : -1));
+                        db.update(transaction, STEP_ROWS + 1, duplicate ? UNCHANGED_ROW * 7_919 % ROWS : -1));
             }
         });
         assertEquals(duplicate ? ManualBuild.Outcome.DUPLICATE : ManualBuild.Outcome.PREPARED, outcome);
@@ -188,7 +193,7 @@ class LsmBuildTest {
     }
 
     private void shiftKeys(long offset) {
-        write(transaction -> LongStream.range(0, ROWS).forEach(a -> db.update(transaction, a, a + offset)));
+        write(transaction -> LongStream.range(0, ROWS).filter(a -> a != UNCHANGED_ROW).forEach(a -> db.update(transaction, a, a + offset)));
         db.run("dump", db.database::dump);
         db.run("compact", db.database::compact);
     }
@@ -220,12 +225,100 @@ class LsmBuildTest {
                 DatabaseOptions.defaults().withStorage(new StorageOptions(engine, 16 << 20, 0)),
                 STEPS,
                 name -> name.startsWith("tarn-build"));
+        load();
         Transaction early = db.begin();
-        LongStream.range(0, ROWS).forEach(a -> db.insert(early, a, a / 2));
+        LongStream.range(0, ROWS).forEach(a -> db.insert(early, ROWS + a, a));
         db.startBuild("I", true);
         db.run("commit", early::commit);
 
         assertOnlyBuildFailsAfterCrash();
+    }
+
+    /** The bulk writes spill, and their keys are dumped, compacted and recovered like any other store. */
+    @ParameterizedTest
+    @EnumSource(TableEngine.class)
+    void rejectsDuplicatesOfKeysWrittenDuringBuild(TableEngine tableEngine) {
+        engine = tableEngine;
+        reopen(new SimulatedFileSystem());
+        load();
+        Transaction early = db.begin();
+        LongStream.range(0, ROWS).forEach(a -> db.insert(early, -1 - a, a == 77 ? 2L * ROWS + 5 : -1 - a));
+        db.startBuild("I", true);
+        shiftKeys(ROWS);
+        manualBuild().step();
+        shiftKeys(2 * ROWS);
+        write(transaction -> db.delete(transaction, 2_000));
+        assertRejected(early::commit);
+
+        for (int restarts = 0; restarts < 2; restarts++) {
+            assertEquals(ROWS - 2, entries().writtenKeys().size());
+            assertTrue(engine == TableEngine.MEMORY || entries().writtenKeys().heapBytes() < MEMTABLE_BYTES);
+            LongStream.of(0, STEP_ROWS, ROWS - 1).forEach(a -> assertInsertRejected(2 * ROWS + a));
+            reopen(files.crash(1));
+        }
+        write(transaction -> db.insert(transaction, ROWS, 2L * ROWS + 2_000));
+        write(transaction -> db.insert(transaction, ROWS + 1, ROWS + 2_500L));
+        assertEquals(JobPhase.DONE, runBuild().phase());
+        assertEquals(0, entries().writtenKeys().size());
+        db.checkInvariants();
+    }
+
+    @Test
+    void rejectsDuplicateWithinSpilledCommitFromBeforeRegistration() {
+        Transaction early = db.begin();
+        LongStream.range(0, ROWS).forEach(a -> db.insert(early, a, a % (ROWS - 1)));
+        db.startBuild("I", true);
+        assertRejected(early::commit);
+        assertEquals(JobPhase.DONE, runBuild().phase());
+    }
+
+    /** The build has indexed one row when it starts to wait for its rate limit. */
+    @ParameterizedTest
+    @CsvSource({"LSM, false", "LSM, true", "MEMORY, false", "MEMORY, true"})
+    void rejectsDuplicatesOfOlderRows(TableEngine tableEngine, boolean resumed) {
+        engine = tableEngine;
+        reopen(new SimulatedFileSystem());
+        load();
+        Job started = db.startBuild("I", true);
+        db.run("limit", () -> started.alter(settings -> settings.withMaxRowsPerSecond(1), Cancellation.never()));
+        if (resumed) {
+            reopen(files.crash(1));
+        }
+        Transaction early = db.begin();
+        LongStream.range(0, ROWS).forEach(a -> db.insert(early, -1 - a, a == 77 ? 5 : -1 - a));
+        runBuild();
+        assertRejected(early::commit);
+        build().pause();
+        db.scheduler.runUntilIdle();
+
+        LongStream.range(0, ROWS).filter(b -> b % 7 == 0).forEach(this::assertInsertRejected);
+        write(transaction -> db.delete(transaction, 2_000));
+        write(transaction -> db.insert(transaction, -1, 2_000L * 7_919 % ROWS));
+        write(transaction -> {
+            db.update(transaction, 2_001, null);
+            db.insert(transaction, -2, 2_001L * 7_919 % ROWS);
+        });
+
+        build().resume();
+        db.run("limit", () -> build().alter(settings -> settings.withMaxRowsPerSecond(0), Cancellation.never()));
+        db.scheduler.runUntilIdle();
+        assertEquals(ROWS + 1, db.entries("I").size());
+        assertEquals(Map.of(), db.pipeline().keyHints());
+        db.checkInvariants();
+    }
+
+    private void assertInsertRejected(long key) {
+        Transaction transaction = db.begin();
+        assertEquals(
+                ErrorCode.UNIQUE_VIOLATION,
+                assertThrows(TarnException.class, () -> db.insert(transaction, 10 * ROWS, key)).code());
+        transaction.rollback();
+    }
+
+    private void assertRejected(Runnable commit) {
+        Call<?> call = db.scheduler.actor("rejected").call(() -> commit.run());
+        db.scheduler.runUntilIdle();
+        assertEquals(ErrorCode.UNIQUE_VIOLATION, call.failure(TarnException.class).code());
     }
 
     private void assertOnlyBuildFailsAfterCrash() {

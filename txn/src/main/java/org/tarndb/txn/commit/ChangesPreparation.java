@@ -1,5 +1,11 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.txn.index.DuplicateKeys;
+import java.util.Arrays;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.txn.index.KeyHints;
 import org.tarndb.storage.catalog.IndexDef;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,10 +214,31 @@ final class ChangesPreparation implements Preparation {
                 TableDef table = catalog.table(allRows.tableId(i));
                 IndexDef index = table == null ? null : table.index(indexId);
                 if (table != null && index != null) {
-                    hints.check(table.entries(index), allRows.baseIn(tip, table.id()).rows(), allRows.changes(i), cancellationCheck);
+                    checkHints(hints, table.entries(index), allRows.baseIn(tip, table.id()).rows(), allRows.changes(i));
                 }
             }
         });
+    }
+
+    private void checkHints(KeyHints hints, IndexEntries index, SortedStore rows, SortedStore written) {
+        for (Cursor<byte[]> row = written.cursor(KeyRange.all()); row.next(); ) {
+            cancellationCheck.run();
+            byte[] key = keyOf(index, row.value());
+            if (key == null || !index.mustBeUnique(key) || Arrays.equals(key, keyOf(index, rows.get(row.key())))) {
+                continue;
+            }
+            byte[] holder = hints.findHolder(index, rows, key, rowKey -> {
+                byte[] changed = written.get(rowKey);
+                return changed != null && !Arrays.equals(key, keyOf(index, changed));
+            });
+            if (holder != null) {
+                throw DuplicateKeys.uniqueViolation(index.table(), index, key, holder);
+            }
+        }
+    }
+
+    private static byte @Nullable [] keyOf(IndexEntries index, byte @Nullable [] row) {
+        return row == null || row == WriteSet.DELETED ? null : index.keyIfComputable(row);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.tarndb.txn.index;
 
-import org.tarndb.txn.view.WriteSet;
 import org.tarndb.storage.run.BloomFilter;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -129,32 +128,6 @@ public final class KeyHints implements AutoCloseable {
             }
         }
         return null;
-    }
-
-    /**
-     * Throws UNIQUE_VIOLATION if a write set gives a row the key of a row that the hints lead to.
-     *
-     * @param changes the new row or {@link WriteSet#DELETED}, by row key
-     */
-    public void check(IndexEntries index, SortedStore rows, SortedStore changes, Runnable cancellationCheck) {
-        for (Cursor<byte[]> row = changes.cursor(KeyRange.all()); row.next(); ) {
-            cancellationCheck.run();
-            byte[] key = keyOf(index, row.value());
-            if (key == null || !index.mustBeUnique(key) || Arrays.equals(key, keyOf(index, rows.get(row.key())))) {
-                continue;
-            }
-            byte[] holder = findHolder(index, rows, key, rowKey -> {
-                byte[] changed = changes.get(rowKey);
-                return changed != null && !Arrays.equals(key, keyOf(index, changed));
-            });
-            if (holder != null) {
-                throw DuplicateKeys.uniqueViolation(index.table(), index, key, holder);
-            }
-        }
-    }
-
-    private static byte @Nullable [] keyOf(IndexEntries index, byte @Nullable [] row) {
-        return row == null || row == WriteSet.DELETED ? null : index.keyIfComputable(row);
     }
 
     private static boolean matches(int slotValue, long hash) {

@@ -71,7 +71,7 @@ class ManyWritersMatrixTest {
 
     private static Script build(Random random) {
         Script script = random.nextInt(3) == 0
-                ? BuildScripts.FINISH
+                ? BuildScripts.finishWithHints()
                 : BuildScripts.interrupted(
                         2 + random.nextInt(6), pick(random, new Event[] {Event.CANCEL, Event.RUN, Event.RUN}));
         return script.then(new Script("B", List.of(Event.BUILD_LOGGED, Event.DROP_INDEX, Event.DROP_LOGGED)));
