@@ -2,9 +2,8 @@ package org.tarndb.txn;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
-import java.util.Objects;
-import org.tarndb.txn.index.KeyHints;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
@@ -15,6 +14,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.ReadView;
@@ -154,5 +154,4 @@ final class UniqueChecks {
         }
         return null;
     }
-
 }

@@ -27,10 +27,10 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.TableAlteration;
-import org.tarndb.txn.job.JobOptions;
-import org.tarndb.txn.job.Job;
-import org.tarndb.txn.job.ManualBuild;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.ManualBuild;
 
 /** Tests {@code ALTER TABLE} with concurrent writers, readers and index builds. */
 @OnBothEngines

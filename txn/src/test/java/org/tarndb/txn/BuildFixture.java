@@ -24,11 +24,11 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.ManualBuild;
-import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -174,9 +174,8 @@ final class BuildFixture implements AutoCloseable {
 
     /** Starts a build with a custom definition, which must be named {@link #INDEX}. */
     void start(IndexSpec spec) {
-        Call<Job> call = db.scheduler
-                .actor("CREATE INDEX")
-                .call(() -> db.database.jobs().start(db.table(), spec));
+        Call<Job> call =
+                db.scheduler.actor("CREATE INDEX").call(() -> db.database.jobs().start(db.table(), spec));
         build = call;
         if (db.journal.pendingCsns().size() == 1 && call.isBlocked()) {
             confirmAll();

@@ -19,9 +19,9 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
-import org.tarndb.txn.job.Job;
 
 /** Tests builds with various key definitions, on tables without a primary key, and concurrently on one table. */
 @OnBothEngines
@@ -90,8 +90,7 @@ class BuildKeysTest {
         acknowledge();
         commit.result();
         rolledBack.failure(TarnException.class);
-        assertEquals(
-                JobPhase.DONE, build.status().phase(), () -> build.status().toString());
+        assertEquals(JobPhase.DONE, build.status().phase(), () -> build.status().toString());
         db.checkNoLeaks();
         db.close();
     }

@@ -23,8 +23,8 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.ddl.ForeignKeySpec;
-import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.ManualBuild;
 
 /** Tests how builds fail, pause and get canceled, and that concurrent writers are not affected. */

@@ -52,11 +52,11 @@ import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobSettings;
-import org.tarndb.txn.job.Job;
-import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.snapshot.RetentionPolicy;
 
 /**

@@ -19,9 +19,9 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.Sweep;
-import org.tarndb.txn.job.JobOptions;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobOptions;
 
 /** Tests truncation, lock escalation and spilled write sets, with thresholds of a few dozen rows. */
 class BulkTransactionsTest {

@@ -32,11 +32,11 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.SimulatedCluster.Commit;
 import org.tarndb.txn.SimulatedCluster.Node;
 import org.tarndb.txn.ddl.ForeignKeySpec;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.JobWait;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.ManualBuild;
 
 /** Tests online builds on three nodes, whose build threads run only when a test releases them. */

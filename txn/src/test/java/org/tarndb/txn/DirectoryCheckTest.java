@@ -62,8 +62,7 @@ class DirectoryCheckTest {
     }
 
     private static Map<Long, Object> rows(SimulatedFileSystem files) {
-        TestDatabase db =
-                TestDatabase.onFiles(9, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false);
+        TestDatabase db = TestDatabase.onFiles(9, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false);
         Map<Long, Object> rows = db.rows();
         db.close();
         return rows;

@@ -21,8 +21,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.view.ReadView;
 
 /** Tests visibility, waits and conflicts under {@code READ COMMITTED} and {@code REPEATABLE READ}. */

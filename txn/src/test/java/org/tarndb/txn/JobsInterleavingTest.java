@@ -24,8 +24,8 @@ import org.tarndb.storage.testkit.Interleavings;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
 
 /** Explores thread interleavings of starting, pausing and canceling builds while a writer commits. */
 @Tag(Interleavings.TAG)

@@ -26,9 +26,9 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.job.JobOptions;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobOptions;
 
 /**
  * Races large transactions, which are applied outside the commit latch, against small transactions and index builds on

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.storage.testkit.Call;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.tarndb.storage.error.TarnException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -17,6 +14,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.TableEngine;
@@ -25,12 +23,14 @@ import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobStatus;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.ManualBuild;
 
 /** Tests the durability and the memory use of index builds on tables with runs. */
@@ -193,7 +193,9 @@ class LsmBuildTest {
     }
 
     private void shiftKeys(long offset) {
-        write(transaction -> LongStream.range(0, ROWS).filter(a -> a != UNCHANGED_ROW).forEach(a -> db.update(transaction, a, a + offset)));
+        write(transaction -> LongStream.range(0, ROWS)
+                .filter(a -> a != UNCHANGED_ROW)
+                .forEach(a -> db.update(transaction, a, a + offset)));
         db.run("dump", db.database::dump);
         db.run("compact", db.database::compact);
     }
@@ -311,14 +313,16 @@ class LsmBuildTest {
         Transaction transaction = db.begin();
         assertEquals(
                 ErrorCode.UNIQUE_VIOLATION,
-                assertThrows(TarnException.class, () -> db.insert(transaction, 10 * ROWS, key)).code());
+                assertThrows(TarnException.class, () -> db.insert(transaction, 10 * ROWS, key))
+                        .code());
         transaction.rollback();
     }
 
     private void assertRejected(Runnable commit) {
         Call<?> call = db.scheduler.actor("rejected").call(() -> commit.run());
         db.scheduler.runUntilIdle();
-        assertEquals(ErrorCode.UNIQUE_VIOLATION, call.failure(TarnException.class).code());
+        assertEquals(
+                ErrorCode.UNIQUE_VIOLATION, call.failure(TarnException.class).code());
     }
 
     private void assertOnlyBuildFailsAfterCrash() {
@@ -336,11 +340,7 @@ class LsmBuildTest {
         load();
         db.close();
         db = TestDatabase.onFiles(
-                1,
-                files.kill(),
-                DatabaseOptions.defaults(),
-                JobOptions.DEFAULT,
-                name -> name.startsWith("tarn-build"));
+                1, files.kill(), DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> name.startsWith("tarn-build"));
         Job build = db.startBuild("I", false);
         db.run("limit", () -> build.alter(settings -> settings.withMaxRowsPerSecond(1_200), Cancellation.never()));
         runBuild();

@@ -20,9 +20,9 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
-import org.tarndb.txn.job.JobOptions;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.view.WriteSet;
 
 /** Tests row identity and commits on a table whose rows must be read from files every time. */

@@ -21,9 +21,9 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
-import org.tarndb.txn.job.Job;
 
 /** A fixture that adds a foreign key online. The build thread runs only when the test allows it. */
 final class OnlineForeignKeyFixture implements AutoCloseable {

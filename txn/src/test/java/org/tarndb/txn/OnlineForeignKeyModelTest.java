@@ -28,9 +28,9 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
-import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Runs random transactions while a foreign key is added online. No commit may create an orphan once the key is

@@ -30,8 +30,8 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.LateForeignKeys;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
-import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.JobPhase;
 
 /**
  * Tests adding a foreign key online: validation of existing rows, transactions that write before the key is enforced

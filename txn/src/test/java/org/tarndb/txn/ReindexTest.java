@@ -35,9 +35,9 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
-import org.tarndb.txn.job.Job;
 
 /** Tests that {@code REINDEX} repairs a corrupt index despite concurrent writes, DDL and failures. */
 @OnBothEngines

@@ -41,8 +41,8 @@ import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.history.VersionHistory;
-import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.replica.Proposal;
 import org.tarndb.txn.status.TransactionStatus;
 

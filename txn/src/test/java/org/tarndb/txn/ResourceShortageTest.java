@@ -16,9 +16,9 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
-import org.tarndb.txn.job.Job;
 
 /** Tests that writing resumes after a lack of disk space or file descriptors, and that recovery agrees. */
 class ResourceShortageTest {

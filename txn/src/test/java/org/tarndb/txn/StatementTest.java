@@ -22,8 +22,8 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.view.RowCursor;
 
 /** Tests statement atomicity, end-of-statement uniqueness checks, savepoints and transactional DDL. */

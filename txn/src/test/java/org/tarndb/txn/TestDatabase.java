@@ -39,9 +39,9 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.job.JobOptions;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.replica.ReplicatedLog;
 
 /**

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
-import org.tarndb.txn.job.Job;
 
 class TransactionTest {
     private final TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT.withStepRows(1));

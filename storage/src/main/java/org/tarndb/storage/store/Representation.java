@@ -61,7 +61,10 @@ record Representation(Memtable memtable, LayerStack stack) {
         }
         List<Cursor<byte[]>> inputs = new ArrayList<>();
         for (Layer layer : layers()) {
-            inputs.add(layer instanceof RunLayer runs ? runs.uncachedCursor(range, descending) : layer.cursor(range, descending));
+            inputs.add(
+                    layer instanceof RunLayer runs
+                            ? runs.uncachedCursor(range, descending)
+                            : layer.cursor(range, descending));
         }
         return new MergeCursor(inputs, descending, new AtomicLong());
     }

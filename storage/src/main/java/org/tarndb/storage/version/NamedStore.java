@@ -25,7 +25,9 @@ public record NamedStore(TableDef table, @Nullable IndexEntries index, SortedSto
 
     /** Returns the object ID of the index or the table, negated for written keys. */
     public long id() {
-        return index == null ? table.id() : isWrittenKeys ? -index.index().id() : index.index().id();
+        return index == null
+                ? table.id()
+                : isWrittenKeys ? -index.index().id() : index.index().id();
     }
 
     /** Returns the stores of all tables and indexes, including indexes that are being built. */

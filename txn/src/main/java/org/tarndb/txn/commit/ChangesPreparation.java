@@ -1,29 +1,28 @@
 package org.tarndb.txn.commit;
 
-import org.tarndb.storage.store.SortedStore;
-import org.tarndb.txn.index.DuplicateKeys;
-import java.util.Arrays;
-import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.txn.index.KeyHints;
-import org.tarndb.storage.catalog.IndexDef;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.journal.RecordSpool;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
-import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * The preparation of a transaction's changes.
@@ -94,12 +93,7 @@ final class ChangesPreparation implements Preparation {
 
         for (int i = 0; spool != null && i < allRows.tableCount(); i++) {
             if (allRows.changes(i).hasRuns() && !ChangeApplier.isDropped(all, allRows.tableId(i))) {
-                spilled.add(new SpilledRows(
-                        allRows.tableId(i),
-                        allRows.changes(i),
-                        true,
-                        sorts,
-                        cancellationCheck));
+                spilled.add(new SpilledRows(allRows.tableId(i), allRows.changes(i), true, sorts, cancellationCheck));
             }
         }
     }
@@ -214,7 +208,11 @@ final class ChangesPreparation implements Preparation {
                 TableDef table = catalog.table(allRows.tableId(i));
                 IndexDef index = table == null ? null : table.index(indexId);
                 if (table != null && index != null) {
-                    checkHints(hints, table.entries(index), allRows.baseIn(tip, table.id()).rows(), allRows.changes(i));
+                    checkHints(
+                            hints,
+                            table.entries(index),
+                            allRows.baseIn(tip, table.id()).rows(),
+                            allRows.changes(i));
                 }
             }
         });

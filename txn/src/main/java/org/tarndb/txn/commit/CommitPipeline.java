@@ -1,12 +1,8 @@
 package org.tarndb.txn.commit;
 
-import static org.tarndb.storage.codec.RowLayout.sameVersion;
-
-import org.tarndb.txn.index.KeyHints;
-import java.util.Map;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,21 +11,14 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.Journal;
-import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
@@ -176,8 +165,7 @@ public final class CommitPipeline implements Journal.Listener {
                 requireCurrentEpoch(transaction);
                 transaction.abortSignal().throwIfCancelled();
             }
-            PendingCommit commit =
-                    order.add(preparation, KeyGuard.NONE, clock, deadlines, transaction != null);
+            PendingCommit commit = order.add(preparation, KeyGuard.NONE, clock, deadlines, transaction != null);
             if (transaction != null) {
                 transaction.setPendingDdl(List.of());
             }

@@ -12,7 +12,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
-import org.tarndb.txn.view.WriteSetIndexes;
 
 /** A prepared commit in the limbo. Its outcome is decided once, and any thread may wait for it. */
 public final class PendingCommit {

@@ -6,7 +6,6 @@ import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
-import org.tarndb.txn.view.WriteSetIndexes;
 
 /** A change to be committed. All methods run under the commit latch, so they must be fast and must not block. */
 @FunctionalInterface

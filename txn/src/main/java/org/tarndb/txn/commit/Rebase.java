@@ -12,7 +12,6 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
-import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * A three-way merge that moves a version built outside the commit latch onto a newer tip. The transaction still holds
@@ -25,12 +24,7 @@ final class Rebase {
     private final Changes changes;
     private long budget;
 
-    private Rebase(
-            DatabaseVersion base,
-            DatabaseVersion applied,
-            DatabaseVersion tip,
-            Changes changes,
-            long budget) {
+    private Rebase(DatabaseVersion base, DatabaseVersion applied, DatabaseVersion tip, Changes changes, long budget) {
         this.changes = changes;
         this.base = base;
         this.applied = applied;
@@ -47,11 +41,7 @@ final class Rebase {
      *     changed the catalog or wrote the same unique key
      */
     static @Nullable DatabaseVersion onto(
-            DatabaseVersion base,
-            DatabaseVersion applied,
-            DatabaseVersion tip,
-            Changes changes,
-            long budget) {
+            DatabaseVersion base, DatabaseVersion applied, DatabaseVersion tip, Changes changes, long budget) {
         return new Rebase(base, applied, tip, changes, budget).run();
     }
 

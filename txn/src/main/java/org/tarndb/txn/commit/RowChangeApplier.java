@@ -122,7 +122,9 @@ final class RowChangeApplier {
             this.version = found;
             this.newlyBuilt = builtIndexIds.contains(found.indexId());
             this.editor = found.entries().edit();
-            this.writtenKeys = index.index().unique() && !found.isComplete() ? found.writtenKeys().edit() : null;
+            this.writtenKeys = index.index().unique() && !found.isComplete()
+                    ? found.writtenKeys().edit()
+                    : null;
         }
 
         void apply(byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {

@@ -1,10 +1,10 @@
 package org.tarndb.txn.commit;
 
-import java.util.function.BiFunction;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

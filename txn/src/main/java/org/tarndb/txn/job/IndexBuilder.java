@@ -2,7 +2,6 @@ package org.tarndb.txn.job;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
-import org.tarndb.txn.index.KeyHints;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -21,6 +20,7 @@ import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.index.UncomputableKeyException;
 import org.tarndb.txn.job.StepTree.Conflict;

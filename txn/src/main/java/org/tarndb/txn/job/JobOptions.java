@@ -15,8 +15,7 @@ import org.tarndb.txn.index.SortSpace;
  */
 public record JobOptions(long stepRows, int maxLatchedChanges, long sliceNanos, long sortMemoryBytes) {
     /** The defaults. The step size is unlimited because bulk loading is much cheaper than inserting entries singly. */
-    public static final JobOptions DEFAULT =
-            new JobOptions(Long.MAX_VALUE, 1_000, 400_000, SortSpace.defaultBytes());
+    public static final JobOptions DEFAULT = new JobOptions(Long.MAX_VALUE, 1_000, 400_000, SortSpace.defaultBytes());
 
     public JobOptions {
         if (maxLatchedChanges > RowGate.CHECK_ROWS) {

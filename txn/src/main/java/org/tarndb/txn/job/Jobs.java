@@ -271,8 +271,7 @@ public final class Jobs implements AutoCloseable {
     }
 
     /** Prepares the registration. On failure, also fails {@code previous}, the build of a rolled-back attempt. */
-    private PendingCommit prepareAttempt(
-            Registration registration, @Nullable Job previous, Cancellation cancellation) {
+    private PendingCommit prepareAttempt(Registration registration, @Nullable Job previous, Cancellation cancellation) {
         try {
             return prepare(registration, cancellation);
         } catch (RuntimeException | Error e) {

@@ -4,7 +4,6 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
 

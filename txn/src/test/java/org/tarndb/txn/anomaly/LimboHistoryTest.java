@@ -18,8 +18,8 @@ import org.tarndb.txn.Drops;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.Transaction;
-import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.JobOptions;
 
 /**
  * Checks isolation while the journal delays and rejects records and indexes are built and dropped. Despite frequent

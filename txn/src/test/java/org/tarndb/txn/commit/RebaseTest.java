@@ -33,7 +33,6 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.view.WriteSet;
-import org.tarndb.txn.view.WriteSetIndexes;
 
 /** Verifies that rebasing changes onto a tip is equivalent to applying them to that tip. */
 class RebaseTest {
@@ -89,8 +88,7 @@ class RebaseTest {
             WriteSet own = randomWriteSet(random, 0, 1 + random.nextInt(100));
             DatabaseVersion applied = apply(base, own);
             DatabaseVersion tip = apply(base, randomWriteSet(random, 1, random.nextInt(50)));
-            DatabaseVersion rebased =
-                    Rebase.onto(base, applied, tip, Changes.ofRows(own), 1_000);
+            DatabaseVersion rebased = Rebase.onto(base, applied, tip, Changes.ofRows(own), 1_000);
             assertNotNull(rebased, "seed " + seed);
             assertEquals(contents(apply(tip, own)), contents(rebased), "seed " + seed);
             assertTrue(
@@ -108,8 +106,7 @@ class RebaseTest {
             DatabaseVersion tip = apply(empty(), randomWriteSet(random, 0, 200));
             DatabaseVersion base = apply(tip, randomWriteSet(random, 1, 50));
             WriteSet own = randomWriteSet(random, 0, 50);
-            DatabaseVersion rebased =
-                    Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 1_000);
+            DatabaseVersion rebased = Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 1_000);
             assertNotNull(rebased);
             assertEquals(contents(apply(tip, own)), contents(rebased), "seed " + seed);
         }
@@ -125,9 +122,7 @@ class RebaseTest {
         }
         DatabaseVersion tip = apply(base, others);
         assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 29));
-        assertNotNull(
-                Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 30),
-                "10 rows, 20 entries");
+        assertNotNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 30), "10 rows, 20 entries");
     }
 
     /** This happens when both statements ran before the index existed and so took no key locks. */
@@ -151,8 +146,7 @@ class RebaseTest {
         TableVersion table = registered.table(1);
         assertNotNull(table);
         DatabaseVersion stepped = registered.withTable(1, table.withIndex(IndexVersion.empty(9)));
-        assertNull(Rebase.onto(
-                registered, apply(registered, own), stepped, Changes.ofRows(own), 1_000));
+        assertNull(Rebase.onto(registered, apply(registered, own), stepped, Changes.ofRows(own), 1_000));
     }
 
     /** The old and new trees share no nodes, so the budget would not bound the cost of comparing them. */
@@ -185,13 +179,10 @@ class RebaseTest {
         DatabaseVersion applied = apply(base, own);
         DatabaseVersion tip = apply(base, put(WriteSet.EMPTY, 2, 7L));
         assertNull(Rebase.onto(base, applied, tip, Changes.ofRows(own), 1_000));
-        assertEquals(ErrorCode.UNIQUE_VIOLATION, assertThrows(TarnException.class, () -> apply(tip, own)).code());
-        assertNotNull(Rebase.onto(
-                base,
-                applied,
-                apply(base, put(WriteSet.EMPTY, 2, 9L)),
-                Changes.ofRows(own),
-                1_000));
+        assertEquals(
+                ErrorCode.UNIQUE_VIOLATION,
+                assertThrows(TarnException.class, () -> apply(tip, own)).code());
+        assertNotNull(Rebase.onto(base, applied, apply(base, put(WriteSet.EMPTY, 2, 9L)), Changes.ofRows(own), 1_000));
     }
 
     private static List<TreeSet<String>> contents(DatabaseVersion version) {

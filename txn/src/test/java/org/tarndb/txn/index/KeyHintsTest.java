@@ -33,7 +33,8 @@ class KeyHintsTest {
             List.of(new ColumnDef("a", SqlType.BIGINT, false, null), new ColumnDef("b", SqlType.BIGINT, true, null)),
             List.of(0),
             "t_pkey",
-            List.of(new IndexDef(2, "i", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING)));
+            List.of(new IndexDef(
+                    2, "i", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING)));
     private static final IndexEntries INDEX = TABLE.entries(TABLE.indexes().get(0));
 
     private final MemoryAccount memory = new MemoryAccount(64 << 20);
@@ -75,7 +76,10 @@ class KeyHintsTest {
             assertTrue(hints.bytes() <= 6 * ROWS / 4);
             assertEquals(
                     LongStream.range(ROWS * 3 / 4, ROWS).boxed().toList(),
-                    LongStream.range(0, ROWS).filter(b -> find(hints, rows, b) != null).boxed().toList());
+                    LongStream.range(0, ROWS)
+                            .filter(b -> find(hints, rows, b) != null)
+                            .boxed()
+                            .toList());
         }
     }
 

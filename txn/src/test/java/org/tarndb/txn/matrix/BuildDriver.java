@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.ManualBuild;
 import org.tarndb.txn.job.ManualBuild.Outcome;
 

@@ -6,7 +6,8 @@ import java.util.function.Consumer;
 record Event(String name, Consumer<Simulation> action) {
     static final Event REGISTER =
             new Event("build registers", simulation -> simulation.build().register());
-    static final Event HINTS = new Event("build collects hints", simulation -> simulation.build().collectHints());
+    static final Event HINTS =
+            new Event("build collects hints", simulation -> simulation.build().collectHints());
     static final Event STEP_STARTED =
             new Event("build starts a step", simulation -> simulation.build().step());
     /** A marker for the end of a step. Events between {@link #STEP_STARTED} and this marker run inside the step. */

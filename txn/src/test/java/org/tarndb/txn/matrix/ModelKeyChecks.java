@@ -81,6 +81,7 @@ final class ModelKeyChecks {
                 return other;
             }
         }
-        return writer.unindexedHolder(version, claim.key, claim.a, other -> !writer.writeSet().containsKey(other.a));
+        return writer.unindexedHolder(
+                version, claim.key, claim.a, other -> !writer.writeSet().containsKey(other.a));
     }
 }

@@ -1,14 +1,14 @@
 package org.tarndb.txn.matrix;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.util.Objects;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.txn.matrix.ModelVersion.Cursor;
 import org.tarndb.txn.matrix.ModelVersion.IndexState;
@@ -51,7 +51,9 @@ final class ModelPipeline {
         ModelVersion added = add(Kind.TRANSACTION, apply(tip.rows, written), tip.index, tip.cursor);
         written.forEach((a, row) -> {
             Row old = tip.rows.get(a);
-            if (tip.hasIndex() && row != null && (old == null || !Objects.equals(uniqueKey.apply(old), uniqueKey.apply(row)))) {
+            if (tip.hasIndex()
+                    && row != null
+                    && (old == null || !Objects.equals(uniqueKey.apply(old), uniqueKey.apply(row)))) {
                 added.writtenKeys.add(a);
             }
         });
@@ -100,11 +102,7 @@ final class ModelPipeline {
         return add(Kind.DROPPED_TABLE, new TreeMap<>(), IndexState.ABSENT, Cursor.NOTHING);
     }
 
-    private ModelVersion add(
-            Kind kind,
-            NavigableMap<Long, Row> rows,
-            IndexState index,
-            Cursor cursor) {
+    private ModelVersion add(Kind kind, NavigableMap<Long, Row> rows, IndexState index, Cursor cursor) {
         ModelVersion added = new ModelVersion(++lastOrdinal, kind, rows, index, cursor);
         if (index != IndexState.ABSENT) {
             added.writtenKeys.addAll(tip().writtenKeys);

@@ -1,13 +1,11 @@
 package org.tarndb.txn.matrix;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /** The model of one table version and the commit that created it. The mutable fields track the commit's outcome. */
 final class ModelVersion {
@@ -68,12 +66,7 @@ final class ModelVersion {
     boolean confirmed;
     boolean rolledBack;
 
-    ModelVersion(
-            long ordinal,
-            Kind kind,
-            NavigableMap<Long, Row> rows,
-            IndexState index,
-            Cursor cursor) {
+    ModelVersion(long ordinal, Kind kind, NavigableMap<Long, Row> rows, IndexState index, Cursor cursor) {
         this.ordinal = ordinal;
         this.kind = kind;
         this.rows = Collections.unmodifiableNavigableMap(rows);

@@ -31,11 +31,11 @@ import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.Transaction;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.ManualBuild;
-import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Runs two concurrent builds on one table with random writers, for every pair of index definitions. After each event,
