@@ -6,7 +6,6 @@ import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
-import org.tarndb.txn.view.WriteSetIndexes;
 
 /** A change to be committed. All methods run under the commit latch, so they must be fast and must not block. */
 @FunctionalInterface
@@ -41,14 +40,9 @@ public interface Preparation {
         return false;
     }
 
-    /** Returns the changed rows, which later commits search for unique keys. */
+    /** Returns the changed rows. */
     default WriteSet writeSet() {
         return WriteSet.EMPTY;
-    }
-
-    /** Returns the index entries of the write set if they are precomputed, or null. */
-    default @Nullable WriteSetIndexes entries() {
-        return null;
     }
 
     /** Deletes the temporary files of the record, once the outcome is decided. May be called repeatedly. */

@@ -136,8 +136,12 @@ final class JobWorker implements Runnable {
         IndexBuilder builder = new IndexBuilder(
                 pipeline, index, progress, context.options(), context.sorts(), env.clock(), build.pacer());
         progress.setPhase(JobPhase.SCANNING);
-        while (!advance(builder, index)) {
-            stop.throwIfCancelled();
+        try {
+            while (!advance(builder, index)) {
+                stop.throwIfCancelled();
+            }
+        } finally {
+            builder.releaseHints();
         }
     }
 
@@ -240,6 +244,7 @@ final class JobWorker implements Runnable {
     /** Runs a step, or activates the index if it is complete. Returns true once the activation is confirmed. */
     private boolean advance(IndexBuilder builder, IndexDef index) {
         build.pacer().awaitResume();
+        builder.collectHints();
         StepOutcome outcome = step(builder, index);
         if (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(JobPhase.ACTIVATING);
