@@ -544,6 +544,9 @@ public final class Transaction {
                 return context.pipeline.prepare(state.changes(), durability, state, state.reads(), checked);
             } catch (LateForeignKeys.AddedException e) {
                 known = checked;
+            } catch (TarnException e) {
+                state.abortSignal().throwIfCancelled(); // The rows may belong to DDL that has been rolled back.
+                throw e;
             }
         }
     }

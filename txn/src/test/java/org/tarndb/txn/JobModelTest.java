@@ -203,7 +203,7 @@ class JobModelTest {
                 writers.add(new Writer(i));
             }
             for (long id = 0; id < WRITERS * rowsPerWriter; id++) {
-                List<@Nullable Long> values = Arrays.asList(id, 3 * id, id == badId ? badB() : 1 + id % 40, 4 * id);
+                List<@Nullable Long> values = Arrays.asList(id, 3 * id, id == badId ? badB() : Long.valueOf(1 + id % 40), 4 * id);
                 writers.get((int) id % WRITERS).commit(Map.of(id, new Row(values, false)), true);
                 rows.add(values.toArray());
             }

@@ -78,7 +78,6 @@ final class JobWorker implements Runnable {
     /** Runs the build to its end. Returns false after an error that does not entitle this node to end the build. */
     private boolean attempt() {
         try {
-            stop.throwIfCancelled();
             buildIndexes();
             List<Long> keyIds = build.target().foreignKeyIds();
             for (int i = 0; i < keyIds.size(); i++) {
