@@ -223,3 +223,39 @@ SELECT o, length(n) FROM identified;
 -- An integer that is compared with an OID wraps around.
 SELECT -1 = 4294967295::oid, 4294967295::oid IN (-1, 2), 5::oid < i, 4294967295::oid = ANY (ARRAY[i]) FROM (VALUES (-1)) v(i);
 --> true|true|true|true
+
+-- The fields of an interval type give the unit of a number only in a scalar literal.
+CREATE DOMAIN whole_days AS interval day;
+CREATE TABLE term (id int PRIMARY KEY, d interval day DEFAULT '30', e whole_days, m interval minute to second);
+INSERT INTO term (id) VALUES (1);
+--> COUNT 1
+INSERT INTO term VALUES (2, '5', '6', '1:30');
+--> COUNT 1
+INSERT INTO term SELECT 3, '5', '6', '1:30';
+--> COUNT 1
+INSERT INTO term VALUES (4, '5', '6', '1:30'), (5, '7', '8', '2:30');
+--> COUNT 2
+UPDATE term SET d = '9', e = '10' WHERE id = 5;
+--> COUNT 1
+INSERT INTO term VALUES (4) ON CONFLICT (id) DO UPDATE SET e = '11';
+--> COUNT 1
+MERGE INTO term USING (VALUES (6)) s (id) ON term.id = s.id WHEN NOT MATCHED THEN INSERT VALUES (6, '12');
+--> COUNT 1
+ALTER TABLE term ADD h interval hour DEFAULT '2';
+PREPARE add_term AS INSERT INTO term (id, d) VALUES (7, $1);
+EXECUTE add_term('13');
+--> COUNT 1
+SELECT term::text FROM term;
+--> (1,"30 days",,,02:00:00)
+--> (2,"5 days","6 days",00:01:30,02:00:00)
+--> (3,"5 days","6 days",00:01:30,02:00:00)
+--> (4,"5 days","11 days",00:01:30,02:00:00)
+--> (5,"9 days","10 days",00:02:30,02:00:00)
+--> (6,"12 days",,,02:00:00)
+--> (7,00:00:00,,,02:00:00)
+SELECT count(*) FROM term WHERE d = '5';
+--> 0
+SELECT '5'::interval day::text, '5'::text::interval day::text, '{5}'::interval day[]::text, '5'::whole_days::text;
+--> 5 days|00:00:00|{00:00:00}|5 days
+SELECT 1e-45::real::text, 3e-45::real::text, 1.4e-44::real::text, 5e-324::float8::text, 1e-323::float8::text, 1.5e-323::float8::text;
+--> 1e-45|3e-45|1.4e-44|5e-324|1e-323|1.5e-323

@@ -305,3 +305,27 @@ a: DROP TABLE price
 --> a waits
 b: COMMIT
 --> a: 0
+
+-- A query whose result can be stored waits like a writing statement.
+a: CREATE TABLE t (id serial PRIMARY KEY); CREATE TABLE old (n int); CREATE VIEW v AS TABLE t
+a: BEGIN; LOCK old; INSERT INTO old VALUES (1); TRUNCATE t; INSERT INTO t VALUES (1), (2), (3)
+--> a: 3
+b: DO $$ BEGIN IF NOT EXISTS (SELECT FROM old) THEN DROP TABLE old;END IF;END $$
+--> b waits
+c: SELECT setval('t_id_seq', max(id)) FROM v
+--> c waits
+a: COMMIT
+--> b: 0
+--> c: [[3]]
+a: TABLE old
+--> a: [[1]]
+a: BEGIN; ALTER TABLE t RENAME TO u; CREATE TABLE t AS SELECT 7 AS id
+--> a: 1
+c: BEGIN; SELECT setval('t_id_seq', max(id)) FROM t
+--> c waits
+a: COMMIT
+--> c: [[7]]
+a: DROP TABLE t
+--> a waits
+c: COMMIT
+--> a: 0

@@ -135,6 +135,11 @@ class CsvImportTest {
             date           | 2024-01-01 00:00:00+01   | 2024-01-01 00:30
             timestamp      | 2024-01-01 10:00:00.5    | 2024-01-01 10:00+02
             timestamptz(0) | 2024-01-01 10:00:00.0+02 | 2024-01-01 10:00:00.5+02
+            numeric(5,2)[] | {1.25}                   | {1.255}
+            float8         | 9007199254740992         | 9007199254740993
+            real           | 0.1                      | 16777217
+            interval day   | 1 day                    | 1 day 02:00
+            interval(0)    | 00:00:01                 | 00:00:01.5
             """)
     void rejectsValueThatColumnWouldChange(String type, String exact, String inexact) throws IOException {
         assertFails("CREATE TABLE t (a " + type + ");\n" + importOf("a\n" + exact + "\n" + inexact), "exactly", 3);

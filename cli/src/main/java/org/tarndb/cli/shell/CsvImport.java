@@ -259,15 +259,31 @@ final class CsvImport {
         length = columns.size() > 1 ? text.trimmedLength() : length;
     }
 
-    /** Returns a test for the values that a type accepts only by dropping digits, a time of day or an offset. */
+    /** Returns a test for the values that a type may accept only by dropping digits, a time of day or an offset. */
     private static Predicate<String> lossyValues(String type) {
+        if (type.endsWith("[]")) {
+            Predicate<String> lossy = lossyValues(type.substring(0, type.length() - 2));
+            return value -> Arrays.stream(value.split("[{},\"]")).anyMatch(lossy);
+        }
+        if (type.equals("real") || type.equals("double precision")) {
+            // A fraction is expected to be approximate, but a whole number may be an identifier.
+            return value -> value.matches("[+-]?\\d{8,38}")
+                    && new BigDecimal(type.equals("real") ? Float.parseFloat(value) : Double.parseDouble(value))
+                                    .compareTo(new BigDecimal(value))
+                            != 0;
+        }
+        if (type.matches("interval.* (year|month|day|hour|minute)")) {
+            String unit = type.substring(type.lastIndexOf(' ') + 1);
+            String exact = "|[+-]?\\d+( " + unit + "s?" + (unit.equals("minute") ? "|:\\d\\d(:00)?" : "") + ")?";
+            return Pattern.compile(exact).asMatchPredicate().negate();
+        }
         Matcher scale = SCALE.matcher(type);
         if (type.startsWith("numeric") && scale.find()) {
             int digits = Integer.parseInt(scale.group(1));
             return value -> DECIMAL.matcher(value).matches()
                     && new BigDecimal(value.strip()).stripTrailingZeros().scale() > digits;
         }
-        if (type.startsWith("time")) {
+        if (type.startsWith("time") || type.startsWith("interval")) {
             String fraction = ":\\d\\d\\.\\d{" + (scale.find() ? scale.group(1) : "6") + "}\\d*[1-9]";
             return Pattern.compile(fraction + (type.contains("without") ? "|:\\d\\d(\\.\\d+)? ?(Z|[+-]\\d)" : ""))
                     .asPredicate();

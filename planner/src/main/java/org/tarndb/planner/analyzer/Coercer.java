@@ -58,6 +58,14 @@ public final class Coercer {
         if (isUnknown(expr) && expr instanceof ParameterRef parameter) {
             return coerce(parameters.infer(parameter.index(), type), type);
         }
+        // The fields of an interval type give the unit of a number only in a scalar literal, as in PostgreSQL.
+        if (type.baseType().kind() == TypeKind.INTERVAL
+                && !type.equals(type.unconstrained())
+                && (isUnknown(expr)
+                        ? type.kind() == TypeKind.ARRAY
+                        : expr.type().baseType().kind().isCharacter())) {
+            return coerce(coerce(expr, type.unconstrained()), type);
+        }
         if (isUnknown(expr) && expr instanceof Literal literal) {
             return parse(literal.value(), type);
         }
@@ -195,7 +203,10 @@ public final class Coercer {
                                     + " but expression is of type " + expr.type())
                     .withHint("Rewrite or cast the expression.");
         }
-        return StatementErrors.locate(node, () -> resolveLike(expr, target.type()));
+        boolean takesFields =
+                isUnknown(expr) && expr instanceof Literal && target.type().kind() == TypeKind.INTERVAL;
+        return StatementErrors.locate(
+                node, () -> takesFields ? coerce(expr, target.type()) : resolveLike(expr, target.type()));
     }
 
     /** Gives the outputs of a query their final types. See {@link QueryPlanner#plan(Query, List)}. */

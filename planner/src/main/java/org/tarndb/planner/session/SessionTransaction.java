@@ -18,6 +18,7 @@ import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Waits;
@@ -229,6 +230,20 @@ final class SessionTransaction {
                 locks.releaseTransactionLocksAfter(before);
             }
         }
+    }
+
+    /**
+     * Locks tables and views in ACCESS SHARE mode until the transaction ends, so that the next read snapshot includes
+     * the changes of all exclusive holders. Returns false if they were already locked.
+     */
+    boolean lockSources(List<SchemaObject> relations, Cancellation cancellation) {
+        int before = locks.transactionLockCount();
+        relations.forEach(relation -> lock(relation.id(), LockMode.ACCESS_SHARE, lockWait(), cancellation));
+        if (locks.transactionLockCount() == before) {
+            return false;
+        }
+        locks.awaitPreparedCommits(lockWait(), cancellation);
+        return true;
     }
 
     /** Waits for any transaction that is altering a table, and returns whether the table has changed. */

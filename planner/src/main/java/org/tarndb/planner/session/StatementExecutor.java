@@ -351,6 +351,12 @@ final class StatementExecutor {
 
     private Result query(DefaultPreparedSql prepared, StatementContext context, Mode mode, long limit) {
         ReadView view = context.view();
+        // The result of a query with side effects, or of a query in a DO block or volatile function, can be stored.
+        if (view == null && (calls > 0 || prepared.planned().executable() instanceof EagerQueryPlan)) {
+            while (transaction.lockSources(prepared.planned().sources(), context.cancellation())) {
+                preparer.currentPlan(prepared, transaction.view(), context);
+            }
+        }
         if (view == null
                 && prepared.planned().executable() instanceof EagerQueryPlan
                 && transaction.commitsEachStatement()

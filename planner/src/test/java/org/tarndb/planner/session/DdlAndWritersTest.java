@@ -63,9 +63,8 @@ class DdlAndWritersTest {
 
     /** Some writer is always open, so the DDL must eventually hold back new ones. */
     @ParameterizedTest
-    @ValueSource(ints = {20, 400, 1500})
+    @ValueSource(ints = {20, 400, 1500, 3000})
     void overlappingWritersDoNotStarveDdl(int transactionMillis) {
-        migration.run("SET lock_timeout = '1min'");
         List<ScheduledDatabase.Connection> writers = List.of(first, second);
         for (ScheduledDatabase.Connection writer : writers) {
             writer.run("BEGIN");
@@ -212,6 +211,16 @@ class DdlAndWritersTest {
             journal.setAutomatic(true);
             db.scheduler.runUntilIdle();
         }
+    }
+
+    @Test
+    void listsLocksOnRowsWhoseKeyHasAnUncommittedType() {
+        migration.run("CREATE TABLE u (id uuid PRIMARY KEY)");
+        migration.run("BEGIN");
+        migration.run("ALTER TABLE u ALTER id TYPE text");
+        migration.run("INSERT INTO u VALUES ('a')");
+        first.run("SELECT * FROM information_schema.tarn_locks");
+        migration.run("ROLLBACK");
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.tarndb.storage.type;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.ZoneId;
 import java.util.Locale;
 
@@ -39,6 +40,10 @@ final class FloatType extends SqlType {
         BigDecimal digits = new BigDecimal(
                         single ? NumberOutput.toString((float) number, true) : NumberOutput.toString(number, true))
                 .stripTrailingZeros();
+        if (digits.precision() == 2 && Math.abs(number) < (single ? Float.MIN_NORMAL : Double.MIN_NORMAL)) {
+            BigDecimal shorter = digits.round(new MathContext(1)); // Java never prints fewer than two digits.
+            digits = (single ? shorter.floatValue() : shorter.doubleValue()) == number ? shorter : digits;
+        }
         int exponent = digits.precision() - digits.scale() - 1;
         if (exponent >= MIN_PLAIN_EXPONENT && exponent < Numbers.significantDigits(this)) {
             return digits.toPlainString();

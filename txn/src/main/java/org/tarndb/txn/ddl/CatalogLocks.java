@@ -60,6 +60,14 @@ public final class CatalogLocks {
 
     /** Describes a locked object by its names in the catalog, for error messages and monitoring. */
     public static String describe(Catalog catalog, LockKey key) {
+        try {
+            return decode(catalog, key);
+        } catch (RuntimeException e) {
+            return key.toString(); // The holder's uncommitted DDL has changed the key's columns.
+        }
+    }
+
+    private static String decode(Catalog catalog, LockKey key) {
         SchemaObject object = catalog.object(key.objectId());
         TableDef table = catalog.table(key.objectId());
         return switch (key.kind()) {

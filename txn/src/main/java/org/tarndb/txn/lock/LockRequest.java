@@ -1,6 +1,7 @@
 package org.tarndb.txn.lock;
 
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Signal;
 
 /**
@@ -8,7 +9,7 @@ import org.tarndb.storage.env.Signal;
  *
  * <p>A request for a row, or one that would exclude the writers of a table, <em>yields</em> to later requests while one
  * of the holders is old, because that holder may be an idle transaction (rule S2). The age limit grows with the time
- * waited, so that overlapping transactions cannot starve the request.
+ * waited, and with the length of the transactions that have passed, so that overlapping ones cannot starve the request.
  */
 final class LockRequest {
     private static final long MIN_AGE_LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -24,6 +25,10 @@ final class LockRequest {
 
     private boolean granted;
     private boolean yielding;
+    /** The greatest age of an oldest blocker that passed this request and has since ended. */
+    private long passedNanos;
+
+    private @Nullable LockOwner lastOldest;
 
     LockRequest(LockOwner owner, LockEntry entry, LockMode mode) {
         this.owner = owner;
@@ -73,6 +78,11 @@ final class LockRequest {
         if (entry.key().kind() == LockKey.Kind.TABLE) {
             limitNanos = Math.max(limitNanos, MIN_AGE_LIMIT_NANOS);
         }
+        if (lastOldest != null && lastOldest != oldest && lastOldest.startNanos() - startNanos > 0) {
+            passedNanos = Math.max(passedNanos, nowNanos - lastOldest.startNanos());
+        }
+        lastOldest = oldest;
+        limitNanos = Math.max(limitNanos, passedNanos + passedNanos / 2);
         yielding = oldest != null && nowNanos - oldest.startNanos() >= limitNanos;
     }
 

@@ -1,7 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.storage.catalog.CheckDef;
-import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -11,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
@@ -25,6 +24,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
