@@ -552,8 +552,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- Verifying the bytecode of the libraries takes a tenth of a short run. -->
-            <argLine>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.args}</argLine>
+            <!-- Verifying the bytecode of the libraries takes a tenth of a short run. The sizes avoid early collections. -->
+            <argLine>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xms512m -Xmx2g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excluded.groups}</excludedGroups>
@@ -569,7 +569,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <argLine>-XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <forkedProcessTimeoutInSeconds>600</forkedProcessTimeoutInSeconds>
           </configuration>
         </plugin>

@@ -202,6 +202,8 @@
             <include>**/*IT.java</include>
             <include>**/SqlScriptTest.java</include>
           </includes>
+          <!-- The scripts run once, on the LSM engine, which uses every library that the memory engine does. -->
+          <excludedGroups>memory-engine</excludedGroups>
           <workingDirectory>${project.basedir}/../../jdbc-driver</workingDirectory>
         </configuration>
       </plugin>

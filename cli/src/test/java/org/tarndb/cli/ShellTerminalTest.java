@@ -3,6 +3,7 @@ package org.tarndb.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -76,6 +77,7 @@ class ShellTerminalTest {
     }
 
     @Test
+    @Tag("slow")
     void fitsResultsToTerminal() throws Exception {
         try (TerminalSession shell = new TerminalSession(directory)) {
             shell.resize(30);
@@ -101,6 +103,7 @@ class ShellTerminalTest {
     }
 
     @Test
+    @Tag("slow")
     void showsProgressAndCancelsWithCtrlC() throws Exception {
         try (TerminalSession shell = new TerminalSession(directory)) {
             shell.run("CREATE TABLE t AS SELECT * FROM generate_series(1, 20000) n;");

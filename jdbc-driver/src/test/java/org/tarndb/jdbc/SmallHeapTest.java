@@ -32,6 +32,7 @@ import org.tarndb.storage.testkit.Sweep;
 /** Tests queries that exhaust the heap of a separate JVM while another connection commits. */
 class SmallHeapTest {
     @Test
+    @Tag("slow")
     void outOfMemoryInReaderLeavesDatabaseUsable(@TempDir Path directory) throws Exception {
         runChild(Child.class, "-XX:-ExitOnOutOfMemoryError", directory);
     }
@@ -51,6 +52,7 @@ class SmallHeapTest {
     }
 
     @Test
+    @Tag("slow")
     void largeRowsAndSavepointsNeverExhaustHeap(@TempDir Path directory) throws Exception {
         runChild(LargeRows.class, "-XX:+ExitOnOutOfMemoryError", directory);
     }

@@ -55,6 +55,7 @@ public class SqlScriptTest {
 
     @ParameterizedTest
     @MethodSource("scripts")
+    @Tag("memory-engine")
     void returnsExpectedResults(String name) throws Exception {
         String url = ExternalPrograms.ENABLED
                 ? createPostgresDatabase(name)

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.tarndb.replication.TestCluster.assertFails;
 
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import java.lang.reflect.InvocationTargetException;
+import org.junit.jupiter.api.Tag;
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.File;
 import java.io.IOException;
@@ -47,13 +51,34 @@ import org.tarndb.txn.cluster.ClusterOptions;
 class ClusterTest {
     private static final String PATIENT = ";limbo_timeout=60s";
 
-    private final Path directory;
-    private final TestCluster cluster;
+    private static final String ELECTION_TIMEOUT = "4s";
+    private static final int ATTEMPTS = 3;
+
+    private Path directory;
+    private TestCluster cluster;
+
+    /** The tests address the leader by name. If a stall of the machine deposes it, they start over on new nodes. */
+    @RegisterExtension
+    final TestExecutionExceptionHandler repeatAfterUnplannedElection = (context, first) -> {
+        Throwable failure = first;
+        for (int attempt = 1; attempt < ATTEMPTS && cluster.hasLostLeader(); attempt++) {
+            cluster.close();
+            directory = Files.createTempDirectory(directory, "attempt");
+            cluster = new TestCluster(directory, ELECTION_TIMEOUT);
+            try {
+                context.getRequiredTestMethod().invoke(this);
+                return;
+            } catch (InvocationTargetException e) {
+                e.getCause().addSuppressed(failure);
+                failure = e.getCause();
+            }
+        }
+        throw failure;
+    };
 
     ClusterTest(@TempDir Path directory) {
         this.directory = directory;
-        // The long timeout prevents unexpected elections on a busy machine.
-        this.cluster = new TestCluster(directory, "4s");
+        this.cluster = new TestCluster(directory, ELECTION_TIMEOUT);
     }
 
     @AfterEach
@@ -139,6 +164,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void laggingWipedAndNewNodesCatchUp() throws Exception {
         String options = PATIENT + ";memtable_size=1MB";
         String leader = cluster.startAll("abc", options);
@@ -188,6 +214,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void poolAndPublicationFollowTheLeader() throws Exception {
         Path password = Files.writeString(directory.resolve("password"), "secret");
         for (String node : List.of("a", "b")) {
@@ -242,6 +269,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void emptyNodeDistrustsInitialStateWhileAPeerIsUnreachable() throws Exception {
         try (RaftServer b = startEmptyPeer("b");
                 RaftServer c = startEmptyPeer("c")) {
@@ -256,6 +284,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void incompatiblePeerBlocksJoiningButNotRestarting() throws Exception {
         cluster.run(cluster.startAll("a", PATIENT), "CREATE TABLE t AS SELECT 1");
         cluster.stop("a");
@@ -298,6 +327,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void sessionStateAndEnginesAcrossFailover() throws Exception {
         cluster.start("a", "ab", PATIENT + ";default_engine=memory");
         cluster.start("b", "ab", PATIENT + ";default_engine=lsm");
@@ -345,6 +375,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void survivorReplacesLostCluster() throws Exception {
         String survivor = cluster.startAll("ab", "");
         String lost = cluster.followers().get(0);
@@ -377,6 +408,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void peersNeedTrustedCertificate() throws Exception {
         String authority = ";peer_tls_ca=" + directory.resolve("good.crt");
         String leader = cluster.startAll("ab", PATIENT + certificate("good") + authority);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.replication.TestCluster.assertFails;
 
+import org.junit.jupiter.api.Tag;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,6 +201,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void slowFollowerAcknowledgesOnlyDurableEntriesOfARepeatedAppend() throws Exception {
         startWithRows();
         for (String node : NODES) {
@@ -231,6 +233,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void nodeWithShortenedLogDoesNotVoteUntilItHasCaughtUp() throws Exception {
         startWithRows();
         cluster.stop("c");
@@ -274,6 +277,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void nodeRepairsTruncatedZeroedAndMissingFiles() throws Exception {
         startWithRows();
         List<String> patterns = List.of("watermark", RUN, ".*\\.manifest", "tarn.identity", "membership", RUN);
@@ -294,6 +298,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void leaderWithDamagedRunRepairsItselfWhileRunning() throws Exception {
         startWithRows();
         String leader = cluster.leader();
@@ -318,6 +323,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void nodeRemembersDamagedRunUntilItCanRepairIt() throws Exception {
         startWithRows();
         cluster.stop("b");
@@ -334,6 +340,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void clusterServesOtherTablesIfEveryCopyOfARunIsDamaged() throws Exception {
         startWithRows();
         for (String node : NODES) {
@@ -353,6 +360,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void idleNodeForgetsTemporaryErrors() throws Exception {
         cluster.startAll("a", OPTIONS + ";limbo_timeout=60s");
         cluster.run("a", "CREATE TABLE t AS SELECT generate_series(1, 1000) AS v");
@@ -375,6 +383,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void leaderThatHangsDuringPromotionIsReplaced() throws Exception {
         cluster.startAll("abc", OPTIONS);
         String hung = cluster.followers().get(0);
@@ -404,6 +413,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void recoveredNodeNeverRejoinsTheLostCluster() throws Exception {
         startWithRows();
         String recover = ";recover_cluster=" + clusterId("a");
@@ -431,6 +441,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void leaderWithHungDiskIsReplaced() throws Exception {
         startWithRows();
         String hung = cluster.leader();
@@ -442,6 +453,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void laggingNodeCopiesFromALeaderThatCannotCommitWithoutIt() throws Exception {
         startWithRows();
         cluster.stop("c");

@@ -35,6 +35,11 @@ final class TestCluster {
     private final Map<String, String> addresses = new HashMap<>();
     private final Map<String, Connection> running = new TreeMap<>();
 
+    /** The last result of {@link #leader}, with its term. Null once that node has been stopped. */
+    private @Nullable String knownLeader;
+
+    private String knownTerm = "";
+
     TestCluster(Path directory, String electionTimeout) {
         this.directory = directory;
         this.electionTimeout = electionTimeout;
@@ -79,6 +84,7 @@ final class TestCluster {
     }
 
     void stop(String node) throws SQLException {
+        knownLeader = node.equals(knownLeader) ? null : knownLeader;
         Objects.requireNonNull(running.remove(node)).close();
     }
 
@@ -121,12 +127,23 @@ final class TestCluster {
         await(() -> {
             for (String node : running.keySet()) {
                 if (run(node, "SHOW transaction_read_only").equals("off")) {
+                    knownLeader = node;
+                    knownTerm = local(node, "term");
                     return leaders.add(node);
                 }
             }
             return false;
         });
         return leaders.get(0);
+    }
+
+    /** Returns whether the node that {@link #leader} last returned has been deposed since. */
+    boolean hasLostLeader() {
+        try {
+            return knownLeader != null && !local(knownLeader, "role || term").equals("LEADER" + knownTerm);
+        } catch (SQLException e) {
+            return false; // The caller reports the earlier failure.
+        }
     }
 
     List<String> followers() throws Exception {

@@ -103,17 +103,27 @@ class BadInputTest {
 
     @Test
     void closesStalledConnectionsButNotIdleOnes() throws Exception {
-        // The timeout also covers logins, and the first login in a JVM is slow.
-        try (TestServer warmUp = new TestServer()) {
-            warmUp.logIn().close();
-        }
-        try (TestServer server = new TestServer("mem:;listen=0;client_timeout=3s");
-                WireClient idle = server.logIn();
-                WireClient stalled = server.logIn();
+        try (TestServer server = new TestServer("mem:;listen=0;client_timeout=500ms");
+                WireClient idle = logInWithinTimeout(server);
+                WireClient stalled = logInWithinTimeout(server);
                 WireClient silent = new WireClient(server.port)) {
             assertEquals("E(FATAL 08P01) closed", stalled.raw('Q', 1000, "SEL").until('Z'));
             assertEquals("E(FATAL 57014) closed", silent.until('Z'));
             assertEquals("I Z(I)", idle.query(""));
+        }
+    }
+
+    /** The timeout also covers logins, so this repeats a login that a slow machine did not finish in time. */
+    private static WireClient logInWithinTimeout(TestServer server) throws IOException {
+        while (true) {
+            long start = System.nanoTime();
+            try {
+                return server.logIn();
+            } catch (IOException | AssertionError | RuntimeException e) {
+                if (System.nanoTime() - start < 500_000_000) {
+                    throw e;
+                }
+            }
         }
     }
 

@@ -36,6 +36,8 @@ class RemoteShellTest {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+"-XX:+UnlockDiagnosticVMOptions",
+"-XX:-BytecodeVerificationRemote",
                 "-XX:+UseSerialGC",
                 "-Xmx256m",
                 "-cp",
@@ -95,6 +97,7 @@ class RemoteShellTest {
     }
 
     @Test
+    @Tag("slow")
     void showsProgressAndCancels() throws Exception {
         try (TerminalSession shell = new TerminalSession(directory, address)) {
             shell.run("CREATE TABLE big AS SELECT * FROM generate_series(1, 20000) n;");
@@ -108,6 +111,7 @@ class RemoteShellTest {
     }
 
     @Test
+    @Tag("slow")
     void limitsMemoryOfAllSessionsTogether() throws Exception {
         ShellDriver driver = new RemoteDriver.Factory().forAddress(address);
         for (String sql : List.of(

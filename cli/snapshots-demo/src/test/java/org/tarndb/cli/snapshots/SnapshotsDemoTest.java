@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
@@ -25,6 +26,7 @@ class SnapshotsDemoTest {
     }
 
     @Test
+    @Tag("slow")
     void versionSurvivesCrashOnlyIfClaimed() {
         String text = run(0, "--kill-points=before_claim,between_tables");
         assertTrue(text.matches("(?s).*before claiming the version +3  survivor.*"), text);

@@ -2,6 +2,9 @@ package org.tarndb.snapshots.provider;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.Sweep;
+import org.junit.jupiter.api.Tag;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -73,9 +76,8 @@ class PublishedAlterationsSqlTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
+    static List<String> rewrites() {
+ return Sweep.sample(List.of(
                 "ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)",
                 "ALTER TABLE t ALTER COLUMN n TYPE SMALLINT",
                 "ALTER TABLE t ALTER COLUMN n TYPE DOUBLE PRECISION",
@@ -83,15 +85,18 @@ class PublishedAlterationsSqlTest {
                 "ALTER TABLE t ALTER COLUMN k TYPE BIGINT",
                 "ALTER TABLE t ALTER COLUMN k TYPE DECIMAL(9, 0)",
                 "ALTER TABLE t DROP CONSTRAINT t_pkey;ALTER TABLE t ADD CONSTRAINT t_pkey PRIMARY KEY (k)",
-                "ALTER TABLE t ALTER COLUMN g TYPE VARCHAR(20);ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)",
-            })
+                "ALTER TABLE t ALTER COLUMN g TYPE VARCHAR(20);ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)"), 3);
+}
+
+    @ParameterizedTest
+    @MethodSource("rewrites")
+    @Tag("both-tiers")
     void publishesAfterTableRewrite(String alteration) throws SQLException {
         publishAround("g", alteration);
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
+    static List<String> partitionColumnChanges() {
+ return Sweep.sample(List.of(
                 "truncate(3, n)/ALTER TABLE t ALTER COLUMN n TYPE BIGINT",
                 "bucket(3, n)/ALTER TABLE t ALTER COLUMN n TYPE BIGINT",
                 "g, truncate(3, n)/ALTER TABLE t ALTER COLUMN n TYPE BIGINT",
@@ -101,8 +106,12 @@ class PublishedAlterationsSqlTest {
                 "truncate(50, c)/ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(20, 2)",
                 "truncate(50, c)/ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)",
                 "bucket(4, c)/ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(20, 2)",
-                "month(d)/ALTER TABLE t ALTER COLUMN d TYPE TIMESTAMP",
-            })
+                "month(d)/ALTER TABLE t ALTER COLUMN d TYPE TIMESTAMP"), 3);
+}
+
+    @ParameterizedTest
+    @MethodSource("partitionColumnChanges")
+    @Tag("both-tiers")
     void publishesAfterPartitionColumnTypeChange(String change) throws SQLException {
         String[] parts = change.split("/");
         publishAround(parts[0], parts[1]);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.storage.testkit.Sweep;
+import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -261,6 +263,7 @@ class TakeoverSqlTest {
     /** Crashes after each write. Either the old owner is unaffected, or the new one continues without the option. */
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "faulty"})
+    @Tag("both-tiers")
     void survivesCrashAtEveryStep(String store) throws Exception {
         next.run(publish); // caches the probe of the object store
         use("trace", store);
@@ -268,10 +271,11 @@ class TakeoverSqlTest {
         ScriptedFaults trace = new ScriptedFaults();
         FaultyStores.use(trace);
         next.run(publish + TAKEOVER);
-        int[] writes = IntStream.range(0, trace.calls().size() - 1)
+        List<Integer> writes = IntStream.range(0, trace.calls().size() - 1)
                 .filter(call -> trace.calls().get(call).operation().isWrite())
-                .toArray();
-        for (int call : writes) {
+                .boxed()
+                .toList();
+        for (int call : Sweep.sample(writes, 3)) {
             use("t" + call, store);
             FaultyStores.use(new ScriptedFaults());
             old.run(publish);

@@ -3,6 +3,7 @@ package org.tarndb.snapshots.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -56,7 +57,7 @@ class LayoutModelTest {
                 Comparator.comparing(row -> (Double) row[NUMBER], Comparator.nullsLast(Double::compare));
         Comparator<@Nullable Object[]> byTextDescending = Comparator.comparing(
                 row -> (String) row[TEXT], Comparator.nullsFirst(LayoutModelTest::compareCodePointsDescending));
-        return List.of(
+        List<Layout> layouts = List.of(
                 new Layout("c1", null, row -> String.valueOf(row[REGION]), byId),
                 new Layout("c2", null, row -> String.valueOf(row[NUMBER]), byId),
                 new Layout("bucket(4, id), truncate(2, c4)", null, LayoutModelTest::bucketAndPrefix, byId),
@@ -69,6 +70,7 @@ class LayoutModelTest {
                         row -> 0,
                         Comparator.comparing(
                                 row -> (Double) row[NUMBER], Comparator.nullsLast(Comparator.<Double>reverseOrder()))));
+        return Sweep.sample(layouts, 3);
     }
 
     private static int compareCodePointsDescending(String left, String right) {
@@ -104,6 +106,7 @@ class LayoutModelTest {
 
     @ParameterizedTest
     @MethodSource("layouts")
+    @Tag("both-tiers")
     void everySnapshotMatchesSourceVersion(Layout layout) {
         long seed = Sweep.seed();
         Random random = new Random(seed);
