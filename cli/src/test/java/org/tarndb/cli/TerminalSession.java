@@ -36,8 +36,8 @@ public final class TerminalSession implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
-"-XX:+UnlockDiagnosticVMOptions",
-"-XX:-BytecodeVerificationRemote",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-XX:+UseSerialGC",
                 "-Duser.home=" + directory,
                 "-cp",

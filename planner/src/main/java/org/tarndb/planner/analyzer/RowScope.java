@@ -147,13 +147,6 @@ public final class RowScope implements Scope {
         return renamed;
     }
 
-    /** Appends columns to the row and returns this scope. */
-    public RowScope add(String alias, List<ResultColumn> columns, boolean qualifiedOnly) {
-        return add(
-                new Relation(alias, null, null, null, OutputColumn.references(columns, width), List.of()),
-                qualifiedOnly);
-    }
-
     /** Appends an item whose column indexes start at the current width, and returns this scope. */
     public RowScope add(Relation relation, boolean qualifiedOnly) {
         if (relations.stream().anyMatch(relation::conflictsWith)) {

@@ -3,7 +3,6 @@ package org.tarndb.planner.constraint;
 import java.util.List;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.planner.expr.Exprs;
 
 /**
  * A bound expression over one table row. Immutable.
@@ -18,10 +17,5 @@ public record BoundRowExpression(Expr expr, List<Integer> columns) {
 
     public CompiledRowExpression compile() {
         return new CompiledRowExpression(this, ExprCompiler.compile(expr));
-    }
-
-    /** Returns the expression with its column references expressed as table ordinals. */
-    public Expr withTableOrdinals() {
-        return Exprs.remapColumns(expr, columns::get);
     }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
-import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.function.BoundedContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
@@ -31,11 +30,6 @@ public final class CompiledRowExpression implements RowExpression {
         this.compiled = compiled;
         this.columns = bound.columns().stream().mapToInt(Integer::intValue).toArray();
         this.plainColumn = bound.expr() instanceof ColumnRef column ? columns[column.index()] : -1;
-    }
-
-    /** Returns the expression with its column references expressed as table ordinals. */
-    public Expr expr() {
-        return bound.withTableOrdinals();
     }
 
     /** Returns a copy that reads its input columns from other ordinals and shares the compiled code. */

@@ -4,22 +4,11 @@ import java.util.List;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.storage.type.SqlType;
 
 /** A node that keeps the input rows for which a condition is TRUE. */
-public record Filter(Plan input, CompiledExpr condition, double estimatedRows) implements Plan {
+public record Filter(Plan input, CompiledExpr condition, double estimatedRows) implements Plan.Unary {
     public static Filter of(Plan input, Expr condition, double estimatedRows) {
         return new Filter(input, ExprCompiler.compile(condition), estimatedRows);
-    }
-
-    @Override
-    public List<Plan> inputs() {
-        return List.of(input);
-    }
-
-    @Override
-    public List<SqlType> outputTypes() {
-        return input.outputTypes();
     }
 
     @Override

@@ -25,4 +25,24 @@ public interface Plan {
 
     /** Implements {@link #open}, which callers use so that EXPLAIN ANALYZE sees every node. */
     Operator createOperator(ExecutionContext context);
+
+    /** A node with one input. By default it has the input's columns and number of rows. */
+    interface Unary extends Plan {
+        Plan input();
+
+        @Override
+        default List<Plan> inputs() {
+            return List.of(input());
+        }
+
+        @Override
+        default List<SqlType> outputTypes() {
+            return input().outputTypes();
+        }
+
+        @Override
+        default double estimatedRows() {
+            return input().estimatedRows();
+        }
+    }
 }

@@ -11,23 +11,13 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
 /** A node that evaluates a list of expressions for each input row. */
-public record Project(Plan input, List<CompiledExpr> expressions) implements Plan {
+public record Project(Plan input, List<CompiledExpr> expressions) implements Plan.Unary {
     public Project {
         expressions = List.copyOf(expressions);
     }
 
     public static Project of(Plan input, List<? extends Expr> expressions) {
         return new Project(input, ExprCompiler.compileAll(expressions));
-    }
-
-    @Override
-    public double estimatedRows() {
-        return input.estimatedRows();
-    }
-
-    @Override
-    public List<Plan> inputs() {
-        return List.of(input);
     }
 
     @Override

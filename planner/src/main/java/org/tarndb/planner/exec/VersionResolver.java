@@ -22,19 +22,4 @@ public interface VersionResolver {
      *     SNAPSHOT_CORRUPTED; or an error for an unreachable store or a canceled statement
      */
     SnapshotTable tableSnapshot(SnapshotSource source);
-
-    /**
-     * A resolver for planning outside an execution. It always returns the current version and cannot open snapshots.
-     */
-    VersionResolver CURRENT = new VersionResolver() {
-        @Override
-        public ReadView at(PointInTime point, ReadView current) {
-            return current;
-        }
-
-        @Override
-        public SnapshotTable tableSnapshot(SnapshotSource source) {
-            throw TarnException.internal("cannot read a table snapshot outside a statement");
-        }
-    };
 }

@@ -2,6 +2,7 @@ package org.tarndb.planner.expr;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.BoundedContext;
 import org.tarndb.planner.function.ComparisonType;
@@ -31,6 +32,10 @@ public final class ExprCompiler {
 
     public static CompiledExpr compile(Expr expr) {
         return hoist(expr, compileNode(expr));
+    }
+
+    public static @Nullable CompiledExpr compileOptional(@Nullable Expr expr) {
+        return expr == null ? null : compile(expr);
     }
 
     public static List<CompiledExpr> compileAll(List<? extends Expr> exprs) {
@@ -70,7 +75,9 @@ public final class ExprCompiler {
             boolean large = value != null
                     && !(node instanceof CoercionEvaluator)
                     && expr.type().heapBytes(value) > MAX_FOLDED_BYTES;
-            return large ? new PerBatchEvaluator(node) : new ConstantEvaluator(expr, node.representation(), value);
+            return large
+                    ? new PerBatchEvaluator(node)
+                    : new ConstantEvaluator(expr, node.representation(), context -> value);
         } catch (TarnException e) {
             return new PerBatchEvaluator(node);
         }
@@ -78,16 +85,19 @@ public final class ExprCompiler {
 
     private static CompiledExpr compileNode(Expr expr) {
         if (expr instanceof Literal literal) {
-            return new ConstantEvaluator(literal, literal.type().representation(), literal.value());
+            return new ConstantEvaluator(literal, expr.type().representation(), context -> literal.value());
         }
         if (expr instanceof ColumnRef column) {
             return new ColumnRef.ColumnEvaluator(column);
         }
         if (expr instanceof ParameterRef parameter) {
-            return new ParameterRef.ParameterEvaluator(parameter);
+            return new ConstantEvaluator(expr, expr.type().representation(), parameter::value);
         }
         if (expr instanceof CorrelationRef variable) {
-            return new CorrelationRef.CorrelationEvaluator(variable);
+            return new ConstantEvaluator(
+                    expr,
+                    expr.type().representation(),
+                    context -> context.correlation(variable.correlationId(), variable.index()));
         }
         if (expr instanceof CastExpr cast) {
             return CastExpr.compile(cast);
@@ -120,12 +130,13 @@ public final class ExprCompiler {
         };
     }
 
-    /** A literal or the result of constant folding. */
+    /** A value that does not depend on the row: a constant, a parameter or a column of an outer row. */
     private static final class ConstantEvaluator extends CompiledExpr {
         private final Representation representation;
-        private final @Nullable Object value;
+        private final Function<EvaluationContext, @Nullable Object> value;
 
-        ConstantEvaluator(Expr source, Representation representation, @Nullable Object value) {
+        ConstantEvaluator(
+                Expr source, Representation representation, Function<EvaluationContext, @Nullable Object> value) {
             super(source);
             this.representation = representation;
             this.value = value;
@@ -143,7 +154,7 @@ public final class ExprCompiler {
 
         @Override
         public ColumnVector evaluate(Batch input, EvaluationContext context) {
-            return ColumnVector.constant(representation, value, input.positions());
+            return ColumnVector.constant(representation, value.apply(context), input.positions());
         }
     }
 

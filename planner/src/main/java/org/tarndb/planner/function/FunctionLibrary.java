@@ -5,11 +5,6 @@ package org.tarndb.planner.function;
  * are then available in every database of the JVM.
  */
 public interface FunctionLibrary {
-    /** Returns the heading of the library in the function reference. */
-    default String title() {
-        return getClass().getSimpleName();
-    }
-
     /** Declares the functions. The registry calls this method when it first needs the library. */
     void declare(Declarations declarations);
 }

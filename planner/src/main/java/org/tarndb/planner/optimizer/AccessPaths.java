@@ -1,8 +1,7 @@
 package org.tarndb.planner.optimizer;
 
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.scan.IndexOnlyScan;
-import org.tarndb.planner.exec.scan.IndexScan;
+import org.tarndb.planner.exec.scan.TableScan;
 
 /** The access paths that the optimizer may use. Tests restrict them to check that indexes do not change results. */
 public enum AccessPaths {
@@ -16,8 +15,7 @@ public enum AccessPaths {
     NO_INDEXES {
         @Override
         boolean allows(Plan path) {
-            return !(path instanceof IndexScan)
-                    && !(path instanceof IndexOnlyScan)
+            return !(path instanceof TableScan scan && scan.index() != null)
                     && path.inputs().stream().allMatch(this::allows);
         }
     };

@@ -13,7 +13,6 @@ import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.EntryColumns;
-import org.tarndb.planner.exec.scan.IndexOnlyScan;
 import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Expr;
@@ -181,7 +180,7 @@ final class ScanPlanner {
         boolean fetches = index != null && !covers(request.table, index, used);
         Plan plan = index == null || fetches
                 ? access.plan(request.columns, descending, filter, result)
-                : IndexOnlyScan.of(request.table, index, used, access.keyBounds(), descending, filter, result);
+                : access.scan(true, used, descending, filter, result);
         double random = Cost.randomAccess(statistics.rows(request.table));
         double perRow = 1 + (fetches ? Cost.FETCH * random : 0) + (filter == null ? 0 : Cost.EVALUATE);
         double cost = seeks(bounds) * Cost.SEEK * random + read * perRow;

@@ -12,8 +12,6 @@ import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.modify.ModifyScan;
 import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.scan.CountRows;
-import org.tarndb.planner.exec.scan.IndexOnlyScan;
-import org.tarndb.planner.exec.scan.IndexScan;
 import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.SnapshotScan;
 import org.tarndb.planner.exec.scan.TableScan;
@@ -149,12 +147,6 @@ public record PlannedStatement(
 
     private static @Nullable TableDef tableOf(Plan plan) {
         if (plan instanceof TableScan scan) {
-            return scan.table();
-        }
-        if (plan instanceof IndexScan scan) {
-            return scan.table();
-        }
-        if (plan instanceof IndexOnlyScan scan) {
             return scan.table();
         }
         if (plan instanceof KeyLookup lookup) {

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.StatementShape;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.scan.IndexOnlyScan;
-import org.tarndb.planner.exec.scan.IndexScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
@@ -160,6 +158,7 @@ final class GenericPlans {
                                 && (size.rows() <= MAX_SCANNED_ROWS
                                         || nodes(planned.plan().operators())
                                                 .noneMatch(node -> node instanceof TableScan scan
+                                                        && scan.index() == null
                                                         && scan.table() == size.table()
                                                         && scan.bounds().isAll())));
     }
@@ -173,13 +172,12 @@ final class GenericPlans {
     }
 
     private static Object accessPath(Plan node) {
-        if (node instanceof TableScan scan) {
-            return List.of(scan.table().id(), scan.bounds().isAll());
+        if (!(node instanceof TableScan scan)) {
+            return node.getClass();
         }
-        if (node instanceof IndexScan scan) {
-            return scan.index().id();
-        }
-        return node instanceof IndexOnlyScan scan ? scan.index().id() : node.getClass();
+        return scan.index() == null
+                ? List.of(scan.table().id(), scan.bounds().isAll())
+                : scan.index().id();
     }
 
     private static Stream<Plan> nodes(@Nullable Plan root) {

@@ -18,14 +18,31 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.SessionMemory;
+import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
 /** Utilities for running plans in tests. */
 public final class PlanRunner {
+    /**
+     * A resolver for planning outside an execution. It always returns the current version and cannot open snapshots.
+     */
+    public static final VersionResolver CURRENT = new VersionResolver() {
+        @Override
+        public ReadView at(PointInTime point, ReadView current) {
+            return current;
+        }
+
+        @Override
+        public SnapshotTable tableSnapshot(SnapshotSource source) {
+            throw TarnException.internal("cannot read a table snapshot outside a statement");
+        }
+    };
+
     private static final ReadView NO_TABLES = new ReadView() {
         @Override
         public long csn() {
@@ -68,7 +85,7 @@ public final class PlanRunner {
                 memory.newQuery(),
                 new SessionInfo("USER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
                 new Random(1)::nextLong,
-                VersionResolver.CURRENT);
+                CURRENT);
     }
 
     /** Returns all rows of a plan. Also checks that spilling does not change them, that no batch is empty and that closing releases all memory. */

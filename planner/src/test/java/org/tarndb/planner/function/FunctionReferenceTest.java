@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -16,13 +18,36 @@ class FunctionReferenceTest {
     private static final Path PAGE = Path.of("../docs/reference/functions.md");
     private static final String MARKER = "<!-- The rest of this page is generated from the function registry. -->\n";
     private static final int WIDTH = 120;
+    private static final Map<String, String> HEADINGS = Map.ofEntries(
+            Map.entry("CoreOperators", "Comparison and arithmetic"),
+            Map.entry("AggregateFunctions", "Aggregate and window functions"),
+            Map.entry("SystemFunctions", "Conditionals, clock and session"),
+            Map.entry("ClusterFunctions", "Cluster administration"),
+            Map.entry("ConnectionFunctions", "Connections"),
+            Map.entry("CatalogFunctions", "Sequences and schemas"),
+            Map.entry("TextFunctions", "Strings"),
+            Map.entry("PatternFunctions", "Pattern matching"),
+            Map.entry("MathFunctions", "Mathematics"),
+            Map.entry("DateTimeFunctions", "Dates and times"),
+            Map.entry("FormattingFunctions", "Formatting"),
+            Map.entry("BinaryFunctions", "Binary strings and hashes"),
+            Map.entry("ArrayFunctions", "Arrays"),
+            Map.entry("JsonFunctions", "JSON"),
+            Map.entry("EnumFunctions", "Enums"),
+            Map.entry("SeriesFunctions", "Series"),
+            Map.entry("ObjectFunctions", "Catalog objects"),
+            Map.entry("PrivilegeFunctions", "Privileges"),
+            Map.entry("AdvisoryLockFunctions", "Advisory locks"));
 
     @Test
     void referenceIsCurrent() throws IOException {
         String page = Files.readString(PAGE);
         StringBuilder expected = new StringBuilder(page.substring(0, page.indexOf(MARKER))).append(MARKER);
         for (FunctionLibrary library : BuiltinFunctions.LIBRARIES) {
-            expected.append("\n## ").append(library.title()).append("\n\n");
+            expected.append("\n## ")
+                    .append(Objects.requireNonNull(
+                            HEADINGS.get(library.getClass().getSimpleName()), "missing heading"))
+                    .append("\n\n");
             Declarations.of(library).forEach(declaration -> expected.append(entry(declaration)));
         }
         if (Boolean.getBoolean("record")) {

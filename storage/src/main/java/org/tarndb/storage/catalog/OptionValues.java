@@ -89,12 +89,4 @@ final class OptionValues {
         }
         return engine.sqlName();
     }
-
-    static String requireBoolean(String name, String text) {
-        return switch (text.toUpperCase(Locale.ROOT)) {
-            case "TRUE", "ON" -> "TRUE";
-            case "FALSE", "OFF" -> "FALSE";
-            default -> throw invalidValue(name, text, null).withHint("Specify TRUE or FALSE.");
-        };
-    }
 }

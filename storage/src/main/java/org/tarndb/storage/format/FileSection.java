@@ -37,11 +37,6 @@ public final class FileSection {
         return section.array();
     }
 
-    /** Returns the checksum stored in an encoded section. */
-    public static int checksum(byte[] section) {
-        return ByteBuffer.wrap(section).getInt(section.length - CRC_BYTES);
-    }
-
     /**
      * Reads and verifies a section of known length.
      *

@@ -1,7 +1,6 @@
 package org.tarndb.storage.tree;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.error.TarnException;
 
 /**
  * An immutable sorted map from {@code byte[]} to {@code V}, implemented as a copy-on-write B+tree. Keys are compared as
@@ -122,19 +121,6 @@ public final class Tree<V> {
         long before = from == null ? 0 : rank(from, !range.fromInclusive());
         long upTo = to == null ? size : rank(to, range.toInclusive());
         return Math.max(0, upTo - before);
-    }
-
-    /**
-     * Returns an ascending cursor positioned just before the entry with the zero-based rank {@code index}. The cursor
-     * is empty if there is no such entry. Takes O(log n) time.
-     */
-    public Cursor<V> nth(long index) {
-        if (index < 0) {
-            throw TarnException.internal("negative entry index " + index);
-        }
-        TreeCursor<V> cursor = new TreeCursor<>(root, KeyRange.all(), false);
-        cursor.moveToRank(Math.min(index, size));
-        return cursor;
     }
 
     /**

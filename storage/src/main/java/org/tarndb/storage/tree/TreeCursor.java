@@ -140,21 +140,6 @@ final class TreeCursor<V> implements Cursor<V> {
         }
     }
 
-    /** Positions an ascending, unbounded cursor just before the entry with the specified rank. */
-    void moveToRank(long index) {
-        long remaining = index;
-        Node node = root;
-        while (node instanceof InnerNode inner) {
-            int slot = 0;
-            while (slot < inner.size() - 1 && remaining >= inner.counts[slot]) {
-                remaining -= inner.counts[slot++];
-            }
-            node = push(inner, slot);
-        }
-        setWindow((LeafNode) node);
-        low = (int) remaining;
-    }
-
     private LeafNode leaf() {
         if (leaf == null) {
             throw TarnException.internal("cursor is not positioned on a leaf");

@@ -2,12 +2,12 @@ package org.tarndb.storage.tree;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
@@ -149,7 +149,8 @@ class CursorTest {
         NavigableMap<byte[], Object> map = randomMap(keys, random, range);
         Cursor<Object> cursor = treeOf(map, random).cursor(KeyRange.all());
         while (cursor.next()) {
-            Cursor<Object> other = treeOf(map, random).nth(random.nextInt(map.size()));
+            Cursor<Object> other = treeOf(map, random)
+                    .cursor(new KeyRange(List.copyOf(map.keySet()).get(random.nextInt(map.size())), true, null, false));
             assertTrue(other.next());
             assertEquals(
                     Integer.signum(Arrays.compareUnsigned(cursor.key(), other.key())),
@@ -159,7 +160,7 @@ class CursorTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void nthStartsAtRank(TestKeys keys, long seed) {
+    void rankCountsSmallerKeys(TestKeys keys, long seed) {
         Random random = new Random(seed);
         int range = 1 << (1 + random.nextInt(9));
         NavigableMap<byte[], Object> map = randomMap(keys, random, range);
@@ -167,17 +168,8 @@ class CursorTest {
         NavigableMap<byte[], Object> remaining = map;
         for (int i = 0; i < map.size(); i++) {
             assertEquals(i, tree.rank(remaining.firstKey()));
-            Cursor<Object> cursor = tree.nth(i);
-            if (i % 50 == 0) {
-                ReferenceModel.assertSameEntries(remaining.entrySet(), cursor);
-            } else {
-                assertTrue(cursor.next());
-                assertSame(remaining.firstEntry().getValue(), cursor.value());
-            }
             remaining = remaining.tailMap(remaining.firstKey(), false);
         }
-        assertFalse(tree.nth(map.size()).next());
-        assertFalse(tree.nth(Long.MAX_VALUE).next());
     }
 
     @Test
@@ -185,6 +177,5 @@ class CursorTest {
         Cursor<Object> cursor = Tree.empty().put(new byte[0], "x").cursor(KeyRange.all());
         assertThrows(TarnException.class, cursor::key);
         assertThrows(TarnException.class, cursor::value);
-        assertThrows(TarnException.class, () -> Tree.empty().nth(-1));
     }
 }

@@ -98,9 +98,6 @@ class TreeShapeTest {
             poisonAllBut(tree.root(), id(low), id(high));
             assertEquals(high - low, tree.count(new KeyRange(id(low), true, id(high), false)));
             assertEquals(high, tree.rank(id(high)));
-            Cursor<Object> cursor = tree.nth(low);
-            assertTrue(cursor.next());
-            assertEquals(low, ByteBuffer.wrap(cursor.key()).getLong());
         }
     }
 

@@ -16,6 +16,7 @@ final class EntryCursor implements RowCursor {
     private final int direction;
     private boolean hasEntry;
     private boolean hasOwn;
+    private byte[] entryRowKey = {};
     /** The input positioned on the current entry. It is advanced by the next call to {@link #next}. */
     private Cursor<byte[]> current;
 
@@ -44,7 +45,8 @@ final class EntryCursor implements RowCursor {
 
     private boolean nextEntry() {
         while (entries.next()) {
-            if (changes.get(index.rowKey(entries)) == null) {
+            entryRowKey = index.rowKey(entries);
+            if (changes.isEmpty() || changes.get(entryRowKey) == null) {
                 return true;
             }
         }
@@ -62,6 +64,15 @@ final class EntryCursor implements RowCursor {
         atOwn = !atEntry && hasOwn;
         current = atEntry ? entries : ownEntries;
         return atEntry || atOwn;
+    }
+
+    /** Returns whether the current entry belongs to a row of the write set. */
+    boolean isOwn() {
+        return atOwn;
+    }
+
+    byte[] rowKey() {
+        return atOwn ? index.rowKey(ownEntries) : entryRowKey;
     }
 
     @Override

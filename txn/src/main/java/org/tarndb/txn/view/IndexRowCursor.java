@@ -6,83 +6,33 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.tree.Cursor;
 
-/**
- * An index scan that returns rows. Merges a version's entries with those of the write set, skipping entries of
- * overwritten rows.
- */
+/** An index scan that fetches the row of each entry. */
 final class IndexRowCursor implements RowCursor {
     private static final byte[] NONE = new byte[0];
 
     private final IndexEntries index;
     private final SortedStore rows;
     private final SortedStore changes;
-    private final Cursor<byte[]> entries;
-    private final Cursor<byte[]> ownEntries;
-    private final int direction;
-    private boolean hasEntry;
-    private boolean hasOwn;
-    private byte[] entryRowKey = NONE;
-    /** The input positioned on the current entry. It is advanced by the next call to {@link #next}. */
-    private Cursor<byte[]> current;
-
-    private boolean atEntry;
-    private boolean atOwn;
+    private final EntryCursor entries;
     private byte[] key = NONE;
     private byte[] row = NONE;
 
-    /**
-     * @param entries the version's index entries
-     * @param ownEntries the index entries of the rows in {@code changes}
-     */
-    IndexRowCursor(
-            IndexEntries index,
-            SortedStore rows,
-            SortedStore changes,
-            Cursor<byte[]> entries,
-            Cursor<byte[]> ownEntries,
-            boolean descending) {
+    IndexRowCursor(IndexEntries index, SortedStore rows, SortedStore changes, EntryCursor entries) {
         this.index = index;
         this.rows = rows;
         this.changes = changes;
         this.entries = entries;
-        this.ownEntries = ownEntries;
-        this.direction = descending ? -1 : 1;
-        this.current = entries;
-        this.hasEntry = nextEntry();
-        this.hasOwn = ownEntries.next();
-    }
-
-    private boolean nextEntry() {
-        while (entries.next()) {
-            entryRowKey = index.rowKey(entries);
-            if (changes.isEmpty() || changes.get(entryRowKey) == null) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override
     public boolean next() {
-        if (atEntry) {
-            hasEntry = nextEntry();
-        } else if (atOwn) {
-            hasOwn = ownEntries.next();
+        if (!entries.next()) {
+            return false;
         }
-        atEntry = hasEntry && (!hasOwn || direction * entries.compareKey(ownEntries) < 0);
-        atOwn = !atEntry && hasOwn;
-        if (atEntry) {
-            current = entries;
-            key = entryRowKey;
-            row = requireRow(rows.get(key), key);
-        } else if (atOwn) {
-            current = ownEntries;
-            key = index.rowKey(ownEntries);
-            row = requireRow(changes.get(key), key);
-        }
-        return atEntry || atOwn;
+        key = entries.rowKey();
+        row = requireRow((entries.isOwn() ? changes : rows).get(key), key);
+        return true;
     }
 
     private byte[] requireRow(byte @Nullable [] found, byte[] rowKey) {
@@ -98,7 +48,7 @@ final class IndexRowCursor implements RowCursor {
 
     /** Returns the index entry of the current row. */
     byte[] entry() {
-        return current.key();
+        return entries.key();
     }
 
     @Override

@@ -58,30 +58,22 @@ final class VersionTableView implements TableView {
 
     @Override
     public IndexRowCursor scan(IndexDef index, KeyRange range, boolean descending) {
-        IndexEntries entries = table.entries(index);
-        SortedStore own = changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes);
         return new IndexRowCursor(
-                entries,
-                version.rows(),
-                changes,
-                entryCursor(index, range, descending),
-                own.cursor(range, descending),
-                descending);
+                table.entries(index), version.rows(), changes, mergedEntries(index, range, descending));
     }
 
     @Override
     public RowCursor scanEntries(IndexDef index, KeyRange range, boolean descending) {
-        Cursor<byte[]> versionEntries = entryCursor(index, range, descending);
-        if (changes.isEmpty()) {
-            return new PlainRowCursor(versionEntries);
-        }
+        return changes.isEmpty()
+                ? new PlainRowCursor(entryCursor(index, range, descending))
+                : mergedEntries(index, range, descending);
+    }
+
+    private EntryCursor mergedEntries(IndexDef index, KeyRange range, boolean descending) {
         IndexEntries entries = table.entries(index);
+        SortedStore own = changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes);
         return new EntryCursor(
-                entries,
-                changes,
-                versionEntries,
-                writeSetIndexes.entries(entries, changes).cursor(range, descending),
-                descending);
+                entries, changes, entryCursor(index, range, descending), own.cursor(range, descending), descending);
     }
 
     @Override

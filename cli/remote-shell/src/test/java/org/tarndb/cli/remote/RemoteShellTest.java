@@ -36,8 +36,8 @@ class RemoteShellTest {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
-"-XX:+UnlockDiagnosticVMOptions",
-"-XX:-BytecodeVerificationRemote",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-XX:+UseSerialGC",
                 "-Xmx256m",
                 "-cp",

@@ -10,8 +10,6 @@ import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.ColumnPredicate;
-import org.tarndb.snapshots.schema.ColumnPredicate.IsNull;
-import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.type.Casts;
@@ -48,24 +46,15 @@ public final class IcebergPredicates {
         return all;
     }
 
-    /**
-     * Returns false if the type or nullability has changed. For example, IS NULL on a column that is now required would
-     * prune every file.
-     */
+    /** Returns false if the type or nullability has changed, because Iceberg would prune by the new definition. */
     private static boolean hasSameTypeAndNullability(NestedField field, FileColumn column) {
         return field.isRequired() == column.isRequired() && field.type().equals(IcebergSchemas.type(column));
     }
 
     private static Expression of(ColumnPredicate predicate, FileColumn column, String name, Table table) {
-        if (predicate instanceof IsNull) {
-            return Expressions.isNull(name);
-        }
-        if (predicate instanceof Range range) {
-            Object low = usableBound(range.low(), column, false, table);
-            Object high = usableBound(range.high(), column, true, table);
-            return range(new Range(range.fieldId(), low, true, high, true), column, name);
-        }
-        return Expressions.notNull(name);
+        Object low = usableBound(predicate.low(), column, false, table);
+        Object high = usableBound(predicate.high(), column, true, table);
+        return range(new ColumnPredicate(predicate.fieldId(), low, true, high, true), column, name);
     }
 
     /** Returns the bound, or null if a partition field of any snapshot would map it to the wrong partition. */
@@ -81,7 +70,7 @@ public final class IcebergPredicates {
         return isUsable ? bound : null;
     }
 
-    private static Expression range(Range range, FileColumn column, String name) {
+    private static Expression range(ColumnPredicate range, FileColumn column, String name) {
         Object point = pointLiteral(range, column);
         if (point != null) {
             return Expressions.equal(name, point);
@@ -96,7 +85,7 @@ public final class IcebergPredicates {
     }
 
     /** Returns the value of a single-point range, otherwise null. Only equality can prune bucket partitions. */
-    private static @Nullable Object pointLiteral(Range range, FileColumn column) {
+    private static @Nullable Object pointLiteral(ColumnPredicate range, FileColumn column) {
         Object low = range.low();
         if (low == null || !low.equals(range.high()) || column.fileType().isFloating()) {
             return null;

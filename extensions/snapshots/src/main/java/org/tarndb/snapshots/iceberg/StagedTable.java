@@ -37,11 +37,6 @@ public final class StagedTable {
         this.entropy = entropy;
     }
 
-    /** Returns the base version, or null for a new table. */
-    public @Nullable Version base() {
-        return base;
-    }
-
     public long nextVersion() {
         return base == null ? 1 : base.version() + 1;
     }

@@ -34,22 +34,6 @@ public final class OrphanCollector {
     }
 
     /**
-     * Deletes abandoned staging manifests.
-     *
-     * @param minimumAge at least one hour
-     * @return the deleted table-relative paths
-     */
-    public List<String> collectManifests(ManifestTable table, Duration minimumAge) {
-        List<String> staging = new ArrayList<>();
-        for (String path : oldPaths(table, table.naming().directory(), minimumAge)) {
-            if (isStaging(table, path)) {
-                staging.add(path);
-            }
-        }
-        return staging.isEmpty() ? List.of() : deleteUnreferenced(table, staging, recordedPaths(table));
-    }
-
-    /**
      * Deletes abandoned staging manifests and unreferenced files. All paths are relative to the table.
      *
      * @param deletable selects the files that may be deleted; the location may also contain unrelated files
@@ -60,7 +44,7 @@ public final class OrphanCollector {
     public List<String> collectAll(
             ManifestTable table, Predicate<String> deletable, Supplier<Set<String>> referenced, Duration minimumAge) {
         List<String> candidates = new ArrayList<>();
-        for (String path : oldPaths(table, "", minimumAge)) {
+        for (String path : oldPaths(table, minimumAge)) {
             if (isStaging(table, path) || (deletable.test(path) && !isPublished(table, path))) {
                 candidates.add(path);
             }
@@ -68,23 +52,19 @@ public final class OrphanCollector {
         if (candidates.isEmpty()) {
             return List.of();
         }
-        Set<String> needed = recordedPaths(table);
+        Set<String> needed = new HashSet<>(log.recordedPaths(table));
         needed.addAll(referenced.get());
         return deleteUnreferenced(table, candidates, needed);
     }
 
-    private Set<String> recordedPaths(ManifestTable table) {
-        return new HashSet<>(log.recordedPaths(table));
-    }
-
-    private List<String> oldPaths(ManifestTable table, String prefix, Duration minimumAge) {
+    private List<String> oldPaths(ManifestTable table, Duration minimumAge) {
         if (minimumAge.compareTo(MIN_AGE) < 0) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "minimum orphan age must be at least one hour")
                     .withDetail("Newer objects may belong to a publication in progress.");
         }
         Instant cutoff = clock.now().minus(minimumAge);
         List<String> paths = new ArrayList<>();
-        for (ObjectInfo object : ManifestObjects.list(table, prefix)) {
+        for (ObjectInfo object : ManifestObjects.list(table, "")) {
             if (object.modified().isBefore(cutoff)) {
                 paths.add(table.path(object.key()));
             }

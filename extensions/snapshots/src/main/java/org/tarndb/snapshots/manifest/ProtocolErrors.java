@@ -37,13 +37,6 @@ final class ProtocolErrors {
                 .withHint("Stop the writer that bypasses the store. Then delete that version, or read it to adopt it.");
     }
 
-    static TarnException inconsistent(ManifestTable table, long version, long latest) {
-        return new TarnException(ErrorCode.MANIFEST_STORE_INCONSISTENT, "manifest store is inconsistent")
-                .withDetail("It rejected " + name(table, version) + " as a duplicate but reports version " + latest
-                        + " as the latest.")
-                .withHint("Use a strongly consistent store that has not been restored from a backup.");
-    }
-
     static TarnException unstableRow(ManifestTable table, long version) {
         return new TarnException(ErrorCode.MANIFEST_STORE_INCONSISTENT, "manifest store is inconsistent")
                 .withDetail("The row for " + name(table, version) + " changes on every read.");

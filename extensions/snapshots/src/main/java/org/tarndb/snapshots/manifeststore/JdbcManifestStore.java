@@ -11,7 +11,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.manifest.ManifestClaim;
@@ -37,15 +36,6 @@ public final class JdbcManifestStore implements ExternalManifestStore {
         this.connections = connections;
         this.transactions = transactions;
         this.table = table;
-    }
-
-    /**
-     * Opens a store and creates its two SQL tables if necessary. The caller retains ownership of the data source.
-     *
-     * @throws IOException if the database is unreachable, is unsafely configured, or has an incompatible table
-     */
-    public static JdbcManifestStore open(DataSource dataSource, JdbcManifestStoreOptions options) throws IOException {
-        return open(new DataSourceConnections(dataSource), options, SecretRedactor.patternsOnly());
     }
 
     /**
@@ -75,7 +65,7 @@ public final class JdbcManifestStore implements ExternalManifestStore {
         }
     }
 
-    private static JdbcManifestStore open(
+    static JdbcManifestStore open(
             ConnectionSource connections, JdbcManifestStoreOptions options, SecretRedactor redactor)
             throws IOException {
         JdbcTransactions setup = new JdbcTransactions(connections, SqlDialect.STANDARD, options, redactor);
@@ -306,22 +296,5 @@ public final class JdbcManifestStore implements ExternalManifestStore {
             }
             return work.run(connection);
         }
-    }
-
-    /** Connections from a user-supplied data source, which is responsible for any pooling. */
-    private record DataSourceConnections(DataSource dataSource) implements ConnectionSource {
-        @Override
-        public Connection acquire() throws SQLException {
-            return dataSource.getConnection();
-        }
-
-        @Override
-        public void release(Connection connection, boolean usable) {
-            DriverConnections.closeQuietly(connection);
-        }
-
-        /** Does nothing, because the user owns the data source. */
-        @Override
-        public void close() {}
     }
 }

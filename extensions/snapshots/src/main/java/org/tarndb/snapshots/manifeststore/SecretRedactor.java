@@ -31,10 +31,6 @@ final class SecretRedactor {
         this.secrets = secrets;
     }
 
-    static SecretRedactor patternsOnly() {
-        return new SecretRedactor(List.of());
-    }
-
     /** Creates a filter for the secrets in a connection's URL and properties. */
     static SecretRedactor of(String url, Properties properties) {
         // The whole URL comes first, because it may hold a password in a syntax that the patterns do not cover.

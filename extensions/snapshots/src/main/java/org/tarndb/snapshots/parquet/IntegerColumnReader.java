@@ -61,7 +61,7 @@ public final class IntegerColumnReader implements AutoCloseable {
      * @throws TarnException SNAPSHOT_CORRUPTED or OBJECT_STORE_FAILED
      */
     public static Optional<IntegerColumnReader> open(
-            String name, ObjectReader reader, FileColumn column, ColumnPredicate.Range range) {
+            String name, ObjectReader reader, FileColumn column, ColumnPredicate range) {
         Map<Integer, FileColumn> byId = Map.of(column.fieldId(), column);
         ParquetFile file = ParquetFile.open(name, reader, byId, List.of(range));
         PrimitiveType field = file.fields().get(column.fieldId());

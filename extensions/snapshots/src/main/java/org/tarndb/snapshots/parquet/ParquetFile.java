@@ -37,7 +37,6 @@ import org.tarndb.snapshots.objectstore.ObjectReader;
 import org.tarndb.snapshots.objectstore.StoreErrors;
 import org.tarndb.snapshots.parquet.ColumnPages.Extent;
 import org.tarndb.snapshots.schema.ColumnPredicate;
-import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.error.TarnException;
 
@@ -84,8 +83,8 @@ final class ParquetFile {
                         "column \"" + column.name() + "\" of type " + column.sqlType() + " is stored as " + field);
             }
             for (ColumnPredicate predicate : predicates) {
-                if (predicate instanceof Range range && range.fieldId() == column.fieldId()) {
-                    filters.add(RangeFilter.of(range, field, column));
+                if (predicate.fieldId() == column.fieldId()) {
+                    filters.add(RangeFilter.of(predicate, field, column));
                 }
             }
         }

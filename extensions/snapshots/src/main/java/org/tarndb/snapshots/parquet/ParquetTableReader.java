@@ -179,7 +179,7 @@ public final class ParquetTableReader implements AutoCloseable {
                 return predicate.test(readColumns.get(i).sqlType(), row[i]);
             }
         }
-        return predicate instanceof ColumnPredicate.IsNull;
+        return false; // The file lacks the column, so the value is NULL.
     }
 
     /** Returns the zero-based position of the current row in the file. */

@@ -129,10 +129,6 @@ public final class ParquetTableWriter implements AutoCloseable {
         }
     }
 
-    public long rows() {
-        return rows;
-    }
-
     /** Estimates the file size including buffered data. The estimate may lag by 1% of the rows. */
     public long sizeBytes() {
         ParquetWriter<@Nullable Object[]> delegate = writer;

@@ -8,7 +8,7 @@ import org.apache.parquet.format.ColumnIndex;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.PrimitiveType;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.schema.ColumnPredicate.Range;
+import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
 
 /**
@@ -20,7 +20,7 @@ import org.tarndb.snapshots.schema.FileColumn;
  */
 record RangeFilter(
         PrimitiveType field, @Nullable Object low, @Nullable Object high) {
-    static RangeFilter of(Range range, PrimitiveType field, FileColumn column) {
+    static RangeFilter of(ColumnPredicate range, PrimitiveType field, FileColumn column) {
         return new RangeFilter(field, bound(range.low(), field, column), bound(range.high(), field, column));
     }
 

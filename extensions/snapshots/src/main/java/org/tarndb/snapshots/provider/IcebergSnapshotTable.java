@@ -66,7 +66,7 @@ final class IcebergSnapshotTable implements SnapshotTable {
     public SnapshotScan scan(List<Integer> projection, List<ColumnRange> ranges) {
         List<ColumnPredicate> predicates = new ArrayList<>();
         for (ColumnRange range : ranges) {
-            predicates.add(new ColumnPredicate.Range(
+            predicates.add(new ColumnPredicate(
                     columns.get(range.column()).fieldId(),
                     range.low(),
                     range.lowInclusive(),

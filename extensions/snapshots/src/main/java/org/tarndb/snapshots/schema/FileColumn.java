@@ -30,8 +30,4 @@ public record FileColumn(int fieldId, String name, Role role, SqlType sqlType, F
     public boolean isPadded() {
         return sqlType.kind() == TypeKind.CHAR;
     }
-
-    public FileColumn withType(FileType other) {
-        return new FileColumn(fieldId, name, role, sqlType, other, isRequired);
-    }
 }

@@ -33,10 +33,6 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
         return new Builder(table, fieldIds).build();
     }
 
-    public List<Integer> fieldIds() {
-        return columns.stream().map(FileColumn::fieldId).toList();
-    }
-
     /** Returns the position of a field, or -1 if it is absent. */
     public int indexOf(int fieldId) {
         for (int i = 0; i < columns.size(); i++) {

@@ -51,8 +51,8 @@ interface KeyCursor extends AutoCloseable {
         if (columns.size() == 1 && ConsecutiveKeys.appliesTo(file.data(), first)) {
             return new ConsecutiveKeys(file.data(), first, codec);
         }
-        ColumnPredicate.Range predicate = new ColumnPredicate.Range(
-                first.fieldId(), first(range.from(), codec), true, first(range.to(), codec), true);
+        ColumnPredicate predicate =
+                new ColumnPredicate(first.fieldId(), first(range.from(), codec), true, first(range.to(), codec), true);
         Optional<KeyCursor> integerCursor = columns.size() > 1
                 ? Optional.empty()
                 : files.openIntegers(file.data(), first, predicate).map(reader -> new IntegerKeys(reader, codec));

@@ -66,10 +66,6 @@ final class SnapshotFiles {
         return SnapshotManifests.executorFor(previous == null ? List.of() : previous.allManifests(io));
     }
 
-    String key(String location) {
-        return io.key(location);
-    }
-
     /** Reads the deleted positions of a data file. */
     BitSet deletedPositions(LiveFile file) {
         BitSet positions = new BitSet();
@@ -132,7 +128,7 @@ final class SnapshotFiles {
     }
 
     /** Opens an integer column for fast searching. Returns empty if its encoding does not allow that. */
-    Optional<IntegerColumnReader> openIntegers(DataFile file, FileColumn column, ColumnPredicate.Range range) {
+    Optional<IntegerColumnReader> openIntegers(DataFile file, FileColumn column, ColumnPredicate range) {
         Optional<IntegerColumnReader> reader =
                 IntegerColumnReader.open(file.location(), reader(file.location()), column, range);
         reader.ifPresent(columnReader -> check(columnReader, file.recordCount()));

@@ -6,16 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 import org.apache.iceberg.BaseTable;
-import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.expressions.Expression;
-import org.apache.iceberg.expressions.Expressions;
 import org.tarndb.snapshots.iceberg.IcebergPredicates;
 import org.tarndb.snapshots.iceberg.IcebergSchemas;
-import org.tarndb.snapshots.iceberg.MetadataLog;
 import org.tarndb.snapshots.iceberg.PublishedTableOperations;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.schema.ColumnPredicate;
@@ -34,31 +31,6 @@ public final class TableSnapshotReader {
         this.table = table;
         this.metadata = metadata;
         this.files = files;
-    }
-
-    /**
-     * Opens the latest version of a table.
-     *
-     * @param table the table's key prefix, with a trailing slash
-     * @throws TarnException SNAPSHOT_NOT_FOUND or OBJECT_STORE_FAILED
-     */
-    public static TableSnapshotReader open(ObjectStore store, MetadataLog log, String table) {
-        return of(store, new PublishedTableOperations(store, log, table));
-    }
-
-    /**
-     * Opens a specific metadata version of a table.
-     *
-     * @throws TarnException SNAPSHOT_NOT_FOUND or OBJECT_STORE_FAILED
-     */
-    public static TableSnapshotReader open(ObjectStore store, MetadataLog log, String table, long version) {
-        PublishedTableOperations operations = new PublishedTableOperations(store, log, table);
-        if (!operations.open(version)) {
-            throw new TarnException(
-                    ErrorCode.SNAPSHOT_NOT_FOUND,
-                    "table at \"" + operations.location() + "\" has no version " + version);
-        }
-        return of(store, operations);
     }
 
     /**
@@ -117,31 +89,11 @@ public final class TableSnapshotReader {
                     "table at \"" + table.location() + "\" has no snapshot " + snapshot.snapshotId());
         }
         Expression filter = IcebergPredicates.toExpression(predicates, snapshot.columns(), table);
-        List<LiveFile> all = files.list(table, snapshot.snapshotId(), filter);
-        return new IcebergScan(files, all, snapshot.columns(), new ArrayList<>(columns), predicates);
+        return new IcebergScan(files, list(snapshot, filter), snapshot.columns(), new ArrayList<>(columns), predicates);
     }
 
-    /** Returns the object keys of a snapshot's data files and delete files. */
-    public List<String> objectKeys(IcebergSnapshot snapshot) {
-        List<String> keys = new ArrayList<>();
-        for (LiveFile file : files.list(table, snapshot.snapshotId(), Expressions.alwaysTrue())) {
-            keys.add(files.key(file.location()));
-            file.deletes().forEach(deletes -> keys.add(files.key(deletes.location())));
-        }
-        return keys;
-    }
-
-    /** Returns the number of data files in a snapshot. */
-    public int fileCount(IcebergSnapshot snapshot) {
-        return files.list(table, snapshot.snapshotId(), Expressions.alwaysTrue())
-                .size();
-    }
-
-    /** Returns the number of position deletes in a snapshot. */
-    public long deletedRows(IcebergSnapshot snapshot) {
-        return files.list(table, snapshot.snapshotId(), Expressions.alwaysTrue()).stream()
-                .flatMap(file -> file.deletes().stream())
-                .mapToLong(DeleteFile::recordCount)
-                .sum();
+    /** Returns the data files that may contain matching rows. */
+    List<LiveFile> list(IcebergSnapshot snapshot, Expression filter) {
+        return files.list(table, snapshot.snapshotId(), filter);
     }
 }

@@ -261,10 +261,6 @@ final class TableUpdate {
         }
     }
 
-    String location() {
-        return operations.location();
-    }
-
     PublishJob.Target target() {
         return target;
     }

@@ -51,10 +51,11 @@ class CleanupTest {
         publish(1);
         String orphan = leaveOrphan();
         scheduler.advance(WEEK.toNanos());
-        assertEquals(List.of(), collector.collectManifests(table, WEEK), "a week old to the nanosecond");
+        assertEquals(
+                List.of(), collector.collectAll(table, path -> false, Set::of, WEEK), "a week old to the nanosecond");
         scheduler.advance(1);
         String recent = leaveOrphan();
-        assertEquals(List.of(orphan), collector.collectManifests(table, WEEK));
+        assertEquals(List.of(orphan), collector.collectAll(table, path -> false, Set::of, WEEK));
         assertEquals(
                 List.of("t/metadata/v1.metadata.json", "t/" + recent, "t/metadata/version-hint.text"), memory.keys());
     }
@@ -64,7 +65,7 @@ class CleanupTest {
         faults.fail(Operation.PUT_IF_ABSENT, "", ScriptedFaults.ALWAYS);
         assertTrue(put(1) instanceof PutResult.Undecided);
         scheduler.advance(10 * WEEK.toNanos());
-        assertEquals(List.of(), collector.collectManifests(table, WEEK));
+        assertEquals(List.of(), collector.collectAll(table, path -> false, Set::of, WEEK));
         assertEquals(List.of(), collector.collectAll(table, path -> true, Set::of, WEEK));
         faults.clear();
         assertEquals(1, log.getLatestManifestLocation(table).orElseThrow().version());
@@ -117,15 +118,15 @@ class CleanupTest {
         String second = leaveOrphan();
         scheduler.advance(WEEK.toNanos() + 1);
         faults.fail(Operation.DELETE, first, 1);
-        assertEquals(List.of(second), collector.collectManifests(table, WEEK));
+        assertEquals(List.of(second), collector.collectAll(table, path -> false, Set::of, WEEK));
         assertEquals(List.of(ProtocolListener.Step.COLLECT_ORPHAN), warnings);
-        assertEquals(List.of(first), collector.collectManifests(table, WEEK));
+        assertEquals(List.of(first), collector.collectAll(table, path -> false, Set::of, WEEK));
     }
 
     @Test
     void rejectsAgeBelowOneHour() {
-        TarnException e =
-                assertThrows(TarnException.class, () -> collector.collectManifests(table, Duration.ofMinutes(59)));
+        TarnException e = assertThrows(
+                TarnException.class, () -> collector.collectAll(table, path -> false, Set::of, Duration.ofMinutes(59)));
         assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, e.code());
     }
 

@@ -137,8 +137,8 @@ class ObjectStoreOnlyLogTest {
         append(table, "old");
         ManifestDraft late = ManifestDraft.next(
                 table,
-                log.read(table, log.getLatestManifestLocation(table).orElseThrow())
-                        .hashedLocation(),
+                CommitLoop.hashedLocation(
+                        log.read(table, log.getLatestManifestLocation(table).orElseThrow())),
                 ProtocolFixture.manifest(List.of("old", "late")));
         log.delete(table);
         assertEquals(List.of(), memory.keys());

@@ -232,7 +232,7 @@ final class ProtocolModel {
 
     private void collect(Process process) {
         OrphanCollector collector = new OrphanCollector(process.log, scheduler, (table, version, step, cause) -> {});
-        collector.collectManifests(process.table, AGE);
+        collector.collectAll(process.table, path -> false, Set::of, AGE);
     }
 
     // The checks below bypass fault injection.
@@ -293,7 +293,8 @@ final class ProtocolModel {
         for (ManifestRow row : rows.list("t")) {
             log.getManifestLocation(table, row.version());
         }
-        new OrphanCollector(log, scheduler, (t, version, step, cause) -> {}).collectManifests(table, AGE);
+        new OrphanCollector(log, scheduler, (t, version, step, cause) -> {})
+                .collectAll(table, path -> false, Set::of, AGE);
         for (ObjectInfo object : objects.list("t/")) {
             assertEquals(
                     OptionalLong.empty(), naming.stagedVersionOf(object.key().substring(2)), object::toString);

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,8 +36,9 @@ class JdbcManifestStoreFailureTest {
         h2.setURL(Database.H2.newUrl());
         faulty = new FaultyDataSource(h2);
         store = JdbcManifestStore.open(
-                faulty.dataSource(),
-                JdbcManifestStoreOptions.defaults().withAttempts(3).withRetryDelayNanos(1000));
+                new DataSourceConnections(faulty.dataSource()),
+                JdbcManifestStoreOptions.defaults().withAttempts(3).withRetryDelayNanos(1000),
+                SecretRedactor.of(h2.getURL(), Database.noProperties()));
         // Create the lock rows up front so that each tested call is a single transaction.
         assertTrue(store.putIfNotExists(BOTH));
         store.delete(A.base());
@@ -155,5 +158,20 @@ class JdbcManifestStoreFailureTest {
         ManifestRow updated = new ManifestRow(A.base(), 1, "final", 10, null);
         assertThrows(IOException.class, () -> store.putIfExists(updated, "staging"));
         assertEquals(List.of(updated), store.list(A.base()));
+    }
+
+    private record DataSourceConnections(DataSource dataSource) implements ConnectionSource {
+        @Override
+        public Connection acquire() throws SQLException {
+            return dataSource.getConnection();
+        }
+
+        @Override
+        public void release(Connection connection, boolean usable) {
+            DriverConnections.closeQuietly(connection);
+        }
+
+        @Override
+        public void close() {}
     }
 }

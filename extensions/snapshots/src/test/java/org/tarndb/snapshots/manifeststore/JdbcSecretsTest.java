@@ -62,19 +62,20 @@ class JdbcSecretsTest {
     @Test
     void redactsSecretInCause() {
         SQLException e = new SQLException("harmless", "08001", new IOException("token: " + SECRET));
-        assertHidden(SecretRedactor.patternsOnly().redact(e));
+        assertHidden(SecretRedactor.of("jdbc:other:", Database.noProperties()).redact(e));
         SQLException next = new SQLException("harmless", "08001");
         next.setNextException(new SQLException("pwd=" + SECRET));
-        assertHidden(SecretRedactor.patternsOnly().redact(next));
+        assertHidden(SecretRedactor.of("jdbc:other:", Database.noProperties()).redact(next));
     }
 
     @Test
     void preservesExceptionWithoutSecrets() {
         SQLException e = new SQLException("connection refused", "08001", 7, new IOException("reset by peer"));
-        assertSame(e, SecretRedactor.patternsOnly().redact(e));
+        assertSame(e, SecretRedactor.of("jdbc:other:", Database.noProperties()).redact(e));
         assertEquals(
                 "s3://bucket/a/ at host:5432, user=u",
-                SecretRedactor.patternsOnly().redact("s3://bucket/a/ at host:5432, user=u"));
+                SecretRedactor.of("jdbc:other:", Database.noProperties())
+                        .redact("s3://bucket/a/ at host:5432, user=u"));
     }
 
     private static void assertHidden(Throwable failure) {

@@ -31,7 +31,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.snapshots.schema.ColumnPredicate;
-import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.schema.RowConverter;
@@ -155,17 +154,14 @@ class ParquetRoundTripTest {
             for (int i = 0; i < 2; i++) {
                 Object low = rows.get(random.nextInt(200))[position];
                 Object high = random.nextBoolean() ? null : rows.get(random.nextInt(200))[position];
-                Range range = new Range(tested.fieldId(), low, random.nextBoolean(), high, random.nextBoolean());
+                ColumnPredicate range =
+                        new ColumnPredicate(tested.fieldId(), low, random.nextBoolean(), high, random.nextBoolean());
                 assertRows(
                         rows.stream()
                                 .filter(row -> range.test(tested.sqlType(), row[column]))
                                 .toList(),
                         read(schema.columns(), List.of(range), schema));
             }
-            ColumnPredicate isNull = new ColumnPredicate.IsNull(tested.fieldId());
-            assertEquals(
-                    rows.stream().filter(row -> row[column] == null).count(),
-                    read(List.of(), List.of(isNull), schema).size());
         }
     }
 
@@ -177,7 +173,7 @@ class ParquetRoundTripTest {
         long before = store.bytesRead();
         assertEquals(1_000, read(schema.columns(), List.of(), schema).size());
         long all = store.bytesRead() - before;
-        Range point = Range.equalTo(schema.columns().get(0).fieldId(), 999L);
+        ColumnPredicate point = ColumnPredicate.equalTo(schema.columns().get(0).fieldId(), 999L);
         assertEquals(1, read(schema.columns(), List.of(point), schema).size());
         long pruned = store.bytesRead() - before - all;
         assertTrue(pruned < all / 2, pruned + " of " + all + " bytes");
@@ -188,7 +184,7 @@ class ParquetRoundTripTest {
         TableDef table = SampleTables.ofAllTypes();
         FileSchema schema = FileSchema.of(table);
         write(schema, fileRows(table, 2_000, new Random(3)));
-        Range range = new Range(schema.columns().get(0).fieldId(), 777L, true, 1_333L, false);
+        ColumnPredicate range = new ColumnPredicate(schema.columns().get(0).fieldId(), 777L, true, 1_333L, false);
         try (ParquetTableReader reader = ParquetTableReader.open(
                 "file", store.open("file"), schema.columns().subList(0, 1), List.of(range), schema.columns())) {
             for (long id = 777; id < 1_333; id++) {
@@ -222,7 +218,7 @@ class ParquetRoundTripTest {
                 unseen.set(row, low <= value && value <= high);
             }
             int returned = 0;
-            Range range = new Range(column.fieldId(), low, true, high, true);
+            ColumnPredicate range = new ColumnPredicate(column.fieldId(), low, true, high, true);
             try (IntegerColumnReader reader = IntegerColumnReader.open("file", store.open("file"), column, range)
                     .orElseThrow()) {
                 while (reader.next()) {
@@ -255,7 +251,7 @@ class ParquetRoundTripTest {
             long low = -600 + random.nextInt((int) number + 700);
             long high = low + random.nextInt(3_000);
             int step = 1 << random.nextInt(11);
-            Range range = new Range(column.fieldId(), low, true, high, true);
+            ColumnPredicate range = new ColumnPredicate(column.fieldId(), low, true, high, true);
             try (IntegerColumnReader reader = IntegerColumnReader.open("file", store.open("file"), column, range)
                     .orElseThrow()) {
                 for (long target = low; target <= high; target += 1 + random.nextInt(step)) {
@@ -308,7 +304,7 @@ class ParquetRoundTripTest {
     }
 
     private boolean opensWithIntegerReader(FileColumn column) throws IOException {
-        Range all = new Range(column.fieldId(), null, false, null, false);
+        ColumnPredicate all = new ColumnPredicate(column.fieldId(), null, false, null, false);
         Optional<IntegerColumnReader> reader = IntegerColumnReader.open("file", store.open("file"), column, all);
         reader.ifPresent(IntegerColumnReader::close);
         return reader.isPresent();
@@ -342,11 +338,7 @@ class ParquetRoundTripTest {
         FileColumn added = schema.columns().get(3);
         assertEquals(
                 0,
-                read(List.of(), List.of(new ColumnPredicate.IsNotNull(added.fieldId())), schema)
-                        .size());
-        assertEquals(
-                500,
-                read(List.of(), List.of(new ColumnPredicate.IsNull(added.fieldId())), schema)
+                read(List.of(), List.of(new ColumnPredicate(added.fieldId(), null, false, null, false)), schema)
                         .size());
     }
 
@@ -431,8 +423,8 @@ class ParquetRoundTripTest {
         }
         store.putFile("file", path);
         assertRows(rows, read(schema.columns(), List.of(), schema));
-        Range ids = new Range(schema.valueFieldId(0), 250L, true, null, false);
-        Range text = Range.equalTo(schema.valueFieldId(1), "v2"); // matches non-adjacent pages
+        ColumnPredicate ids = new ColumnPredicate(schema.valueFieldId(0), 250L, true, null, false);
+        ColumnPredicate text = ColumnPredicate.equalTo(schema.valueFieldId(1), "v2"); // matches non-adjacent pages
         assertRows(
                 rows.stream()
                         .filter(row -> ids.test(SqlType.BIGINT, row[0]) && text.test(SqlType.TEXT, row[1]))

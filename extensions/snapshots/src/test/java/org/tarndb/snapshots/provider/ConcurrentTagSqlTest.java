@@ -337,7 +337,7 @@ class ConcurrentTagSqlTest {
     void concurrentlyTaggedVersionSurvivesExpiry(String store) throws SQLException {
         int kept = 0;
         boolean wasReached = true;
-        for (int call = 0; wasReached; call += Sweep.stride(5)) {
+        for (int call = 0; wasReached; call += Sweep.stride(3)) {
             publish(store);
             List<String> errorStates = new ArrayList<>();
             Interference interference = new Interference(anyCall -> true, call, call + 1, () -> {

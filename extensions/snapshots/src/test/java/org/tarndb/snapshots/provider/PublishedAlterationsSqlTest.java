@@ -2,17 +2,16 @@ package org.tarndb.snapshots.provider;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.tarndb.storage.testkit.Sweep;
-import org.junit.jupiter.api.Tag;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.snapshots.testkit.SqlClient;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Tests ALTER TABLE between snapshots of a partitioned table, including table rewrites and type changes of partition
@@ -77,16 +76,18 @@ class PublishedAlterationsSqlTest {
     }
 
     static List<String> rewrites() {
- return Sweep.sample(List.of(
-                "ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)",
-                "ALTER TABLE t ALTER COLUMN n TYPE SMALLINT",
-                "ALTER TABLE t ALTER COLUMN n TYPE DOUBLE PRECISION",
-                "ALTER TABLE t ALTER COLUMN s TYPE DECIMAL(9, 3)",
-                "ALTER TABLE t ALTER COLUMN k TYPE BIGINT",
-                "ALTER TABLE t ALTER COLUMN k TYPE DECIMAL(9, 0)",
-                "ALTER TABLE t DROP CONSTRAINT t_pkey;ALTER TABLE t ADD CONSTRAINT t_pkey PRIMARY KEY (k)",
-                "ALTER TABLE t ALTER COLUMN g TYPE VARCHAR(20);ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)"), 3);
-}
+        return Sweep.sample(
+                List.of(
+                        "ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)",
+                        "ALTER TABLE t ALTER COLUMN n TYPE SMALLINT",
+                        "ALTER TABLE t ALTER COLUMN n TYPE DOUBLE PRECISION",
+                        "ALTER TABLE t ALTER COLUMN s TYPE DECIMAL(9, 3)",
+                        "ALTER TABLE t ALTER COLUMN k TYPE BIGINT",
+                        "ALTER TABLE t ALTER COLUMN k TYPE DECIMAL(9, 0)",
+                        "ALTER TABLE t DROP CONSTRAINT t_pkey;ALTER TABLE t ADD CONSTRAINT t_pkey PRIMARY KEY (k)",
+                        "ALTER TABLE t ALTER COLUMN g TYPE VARCHAR(20);ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)"),
+                3);
+    }
 
     @ParameterizedTest
     @MethodSource("rewrites")
@@ -96,18 +97,20 @@ class PublishedAlterationsSqlTest {
     }
 
     static List<String> partitionColumnChanges() {
- return Sweep.sample(List.of(
-                "truncate(3, n)/ALTER TABLE t ALTER COLUMN n TYPE BIGINT",
-                "bucket(3, n)/ALTER TABLE t ALTER COLUMN n TYPE BIGINT",
-                "g, truncate(3, n)/ALTER TABLE t ALTER COLUMN n TYPE BIGINT",
-                "truncate(3, s)/ALTER TABLE t ALTER COLUMN s TYPE INT;ALTER TABLE t ALTER COLUMN s TYPE BIGINT",
-                "truncate(3, k)/ALTER TABLE t ALTER COLUMN k TYPE BIGINT",
-                "truncate(3, n)/ALTER TABLE t ALTER COLUMN n TYPE SMALLINT",
-                "truncate(50, c)/ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(20, 2)",
-                "truncate(50, c)/ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)",
-                "bucket(4, c)/ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(20, 2)",
-                "month(d)/ALTER TABLE t ALTER COLUMN d TYPE TIMESTAMP"), 3);
-}
+        return Sweep.sample(
+                List.of(
+                        "truncate(3, n)/ALTER TABLE t ALTER COLUMN n TYPE BIGINT",
+                        "bucket(3, n)/ALTER TABLE t ALTER COLUMN n TYPE BIGINT",
+                        "g, truncate(3, n)/ALTER TABLE t ALTER COLUMN n TYPE BIGINT",
+                        "truncate(3, s)/ALTER TABLE t ALTER COLUMN s TYPE INT;ALTER TABLE t ALTER COLUMN s TYPE BIGINT",
+                        "truncate(3, k)/ALTER TABLE t ALTER COLUMN k TYPE BIGINT",
+                        "truncate(3, n)/ALTER TABLE t ALTER COLUMN n TYPE SMALLINT",
+                        "truncate(50, c)/ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(20, 2)",
+                        "truncate(50, c)/ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)",
+                        "bucket(4, c)/ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(20, 2)",
+                        "month(d)/ALTER TABLE t ALTER COLUMN d TYPE TIMESTAMP"),
+                3);
+    }
 
     @ParameterizedTest
     @MethodSource("partitionColumnChanges")

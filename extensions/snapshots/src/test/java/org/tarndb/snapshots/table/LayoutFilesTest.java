@@ -13,8 +13,6 @@ import org.apache.iceberg.SortOrder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.schema.ColumnPredicate;
-import org.tarndb.snapshots.schema.ColumnPredicate.IsNull;
-import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.table.LayoutFixture.DataFileRows;
 import org.tarndb.snapshots.table.PublishResult.Kind;
@@ -165,13 +163,12 @@ class LayoutFilesTest {
                     new java.util.UUID(i * 0x9E3779B97F4A7C15L, i));
         }
         List<FileColumn> columns = columns(table);
-        assertPruned(table, "c1", Range.equalTo(id(columns, 1), "text 5"), 12, 1);
-        assertPruned(table, "c1", new IsNull(id(columns, 1)), 12, 1);
-        assertPruned(table, "truncate(6, c1)", Range.equalTo(id(columns, 1), "text 5"), 10, 1);
-        Range days = new Range(id(columns, 2), 2 * MICROS_PER_DAY, true, 4 * MICROS_PER_DAY, false);
+        assertPruned(table, "c1", ColumnPredicate.equalTo(id(columns, 1), "text 5"), 12, 1);
+        assertPruned(table, "truncate(6, c1)", ColumnPredicate.equalTo(id(columns, 1), "text 5"), 10, 1);
+        ColumnPredicate days = new ColumnPredicate(id(columns, 2), 2 * MICROS_PER_DAY, true, 4 * MICROS_PER_DAY, false);
         assertPruned(table, "day(c2)", days, 8, 3);
-        assertPruned(table, "bucket(16, id)", Range.equalTo(id(columns, 0), 77L), 16, 1);
-        assertPruned(table, "bucket(8, c3)", Range.equalTo(id(columns, 3), new java.util.UUID(0, 0)), 8, 1);
+        assertPruned(table, "bucket(16, id)", ColumnPredicate.equalTo(id(columns, 0), 77L), 16, 1);
+        assertPruned(table, "bucket(8, c3)", ColumnPredicate.equalTo(id(columns, 3), new java.util.UUID(0, 0)), 8, 1);
     }
 
     private static List<FileColumn> columns(LayoutFixture table) {

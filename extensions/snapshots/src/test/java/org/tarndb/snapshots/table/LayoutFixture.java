@@ -88,7 +88,7 @@ final class LayoutFixture {
     }
 
     TableSnapshotReader reader() {
-        return TableSnapshotReader.open(store, log(), PREFIX);
+        return Readers.open(store, log(), PREFIX);
     }
 
     Table iceberg() {

@@ -17,9 +17,6 @@ import org.tarndb.snapshots.iceberg.ProtocolMetadataLog;
 import org.tarndb.snapshots.parquet.ParquetOptions;
 import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.schema.ColumnPredicate;
-import org.tarndb.snapshots.schema.ColumnPredicate.IsNotNull;
-import org.tarndb.snapshots.schema.ColumnPredicate.IsNull;
-import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.testkit.CountingObjectStore;
 import org.tarndb.snapshots.testkit.Rows;
@@ -73,9 +70,9 @@ class PruningTest {
                 new PublishJob(UUID.randomUUID(), "db", database.version(), List.of(new PublishJob.Target(1, "t/")));
         new TableSnapshotWriter(Env.system(), store, log, options, PublishedVersionCache.inMemory())
                 .publish(publication, Cancellation.never());
-        TableSnapshotReader reader = TableSnapshotReader.open(store, log, "t/");
+        TableSnapshotReader reader = Readers.open(store, log, "t/");
         IcebergSnapshot snapshot = reader.current().orElseThrow();
-        int files = reader.fileCount(snapshot);
+        int files = Readers.files(reader, snapshot).size();
         int skipped = 0;
         for (ColumnPredicate predicate : predicates(snapshot.tableColumns().get(1), values, random)) {
             List<@Nullable Object[]> expected = new ArrayList<>(database.decodedRows(1));
@@ -111,13 +108,13 @@ class PruningTest {
 
     private static List<ColumnPredicate> predicates(FileColumn column, List<@Nullable Object> values, Random random) {
         int id = column.fieldId();
-        List<ColumnPredicate> all = new ArrayList<>(List.of(new IsNull(id), new IsNotNull(id)));
+        List<ColumnPredicate> all = new ArrayList<>(List.of(new ColumnPredicate(id, null, false, null, false)));
         for (Object value : values) {
             if (value != null) {
                 List<ColumnPredicate> candidates = new ArrayList<>(List.of(
-                        Range.equalTo(id, value),
-                        new Range(id, value, random.nextBoolean(), null, false),
-                        new Range(id, null, false, value, random.nextBoolean())));
+                        ColumnPredicate.equalTo(id, value),
+                        new ColumnPredicate(id, value, random.nextBoolean(), null, false),
+                        new ColumnPredicate(id, null, false, value, random.nextBoolean())));
                 candidates.removeIf(predicate -> !hasTruncatedBounds(value) && random.nextInt(6) != 0);
                 all.addAll(candidates);
             }

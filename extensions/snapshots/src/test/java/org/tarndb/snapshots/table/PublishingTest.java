@@ -20,17 +20,20 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.apache.iceberg.DeleteFile;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.snapshots.iceberg.MetadataLog;
+import org.tarndb.snapshots.iceberg.ObjectStoreFileIO;
 import org.tarndb.snapshots.iceberg.ProtocolMetadataLog;
+import org.tarndb.snapshots.iceberg.PublishedTableOperations;
 import org.tarndb.snapshots.manifest.ProtocolListener;
 import org.tarndb.snapshots.parquet.ParquetOptions;
 import org.tarndb.snapshots.publication.PublishedVersionCache;
-import org.tarndb.snapshots.schema.ColumnPredicate.Range;
+import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.table.PublishJob.Target;
 import org.tarndb.snapshots.table.PublishResult.Kind;
@@ -84,7 +87,7 @@ class PublishingTest {
     }
 
     private TableSnapshotReader reader(Target target) {
-        return TableSnapshotReader.open(store, log(), target.prefix());
+        return Readers.open(store, log(), target.prefix());
     }
 
     private static List<String> rows(TableSnapshotReader reader, IcebergSnapshot snapshot) {
@@ -424,14 +427,11 @@ class PublishingTest {
         List<PublishResult> both = publish(racing, T, U);
         assertEquals(2, both.get(0).version(), "T was not published by the attempt that lost U");
         assertEquals(3, both.get(1).version());
-        TableSnapshotReader reader = TableSnapshotReader.open(store, log, T.prefix());
+        TableSnapshotReader reader = Readers.open(store, log, T.prefix());
         assertEquals(expectedRows(), rows(reader, reader.current().orElseThrow()));
         assertEquals(
                 reader.current().orElseThrow().publicationId(),
-                TableSnapshotReader.open(store, log, U.prefix())
-                        .current()
-                        .orElseThrow()
-                        .publicationId());
+                Readers.open(store, log, U.prefix()).current().orElseThrow().publicationId());
     }
 
     @Test
@@ -441,12 +441,11 @@ class PublishingTest {
         List<String> first = expectedRows();
         database.put(1, 1L, "changed");
         publish();
-        TableSnapshotReader reader = TableSnapshotReader.open(store, log(), T.prefix(), 1);
+        PublishedTableOperations operations = new PublishedTableOperations(store, log(), T.prefix());
+        assertTrue(operations.open(1));
+        TableSnapshotReader reader = TableSnapshotReader.of(store, operations);
         assertEquals(first, rows(reader, reader.current().orElseThrow()));
-        assertEquals(
-                ErrorCode.SNAPSHOT_NOT_FOUND,
-                assertThrows(TarnException.class, () -> TableSnapshotReader.open(store, log(), T.prefix(), 3))
-                        .code());
+        assertFalse(operations.open(3));
     }
 
     @Test
@@ -475,9 +474,13 @@ class PublishingTest {
             List<String> data =
                     store.keys().stream().filter(key -> key.contains("/data/")).toList();
             TableSnapshotReader reader = reader(T);
+            ObjectStoreFileIO io = new ObjectStoreFileIO(store, T.prefix());
             List<String> referenced = new ArrayList<>();
             for (IcebergSnapshot snapshot : reader.snapshots()) {
-                referenced.addAll(reader.objectKeys(snapshot));
+                for (SnapshotFiles.LiveFile file : Readers.files(reader, snapshot)) {
+                    referenced.add(io.key(file.location()));
+                    file.deletes().forEach(deletes -> referenced.add(io.key(deletes.location())));
+                }
             }
             assertTrue(referenced.containsAll(data), data + " should all be in " + referenced);
         } catch (IOException e) {
@@ -543,13 +546,14 @@ class PublishingTest {
         TableSnapshotReader reader = reader(T);
         IcebergSnapshot snapshot = reader.current().orElseThrow();
         FileColumn key = snapshot.tableColumns().get(0);
-        try (IcebergScan scan = reader.scan(snapshot, List.of(key), List.of(Range.equalTo(key.fieldId(), 1_234L)))) {
+        try (IcebergScan scan =
+                reader.scan(snapshot, List.of(key), List.of(ColumnPredicate.equalTo(key.fieldId(), 1_234L)))) {
             assertTrue(scan.next());
             assertEquals("[1234]", Arrays.toString(scan.row()));
             assertFalse(scan.next());
             assertEquals(1, scan.filesRead());
         }
-        assertTrue(reader.fileCount(snapshot) > 1);
+        assertTrue(Readers.files(reader, snapshot).size() > 1);
     }
 
     @Test
@@ -565,6 +569,10 @@ class PublishingTest {
         publish();
         assertEquals(expectedRows(), publishedRows());
         TableSnapshotReader reader = reader(T);
-        assertTrue(reader.deletedRows(reader.current().orElseThrow()) <= 200);
+        assertTrue(Readers.files(reader, reader.current().orElseThrow()).stream()
+                        .flatMap(file -> file.deletes().stream())
+                        .mapToLong(DeleteFile::recordCount)
+                        .sum()
+                <= 200);
     }
 }

@@ -140,7 +140,7 @@ class PublishingWhileWritingTest {
                     Cancellation.never());
         }
         assertTrue(transfers > 20, "too few transfers: " + transfers);
-        TableSnapshotReader reader = TableSnapshotReader.open(store, log, "accounts/");
+        TableSnapshotReader reader = Readers.open(store, log, "accounts/");
         assertEquals(6, reader.snapshots().size());
         for (IcebergSnapshot snapshot : reader.snapshots()) {
             long rows = 0;

@@ -36,7 +36,7 @@ record BoundWindow(List<Expr> partition, List<OrderKey> order, Frame frame) {
         }
 
         private static WindowFrame.Bound compile(BoundKind kind, @Nullable Expr offset) {
-            return new WindowFrame.Bound(kind, offset == null ? null : ExprCompiler.compile(offset));
+            return new WindowFrame.Bound(kind, ExprCompiler.compileOptional(offset));
         }
     }
 }

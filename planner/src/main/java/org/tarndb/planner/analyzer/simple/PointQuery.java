@@ -41,7 +41,7 @@ public final class PointQuery implements QueryPlan {
 
     /** Returns a point query if a plan is a primary key lookup of plain columns, and otherwise the plan itself. */
     public static QueryPlan ifPossible(RowsPlan plan) {
-        if (!(plan.plan() instanceof KeyLookup lookup)
+        if (!(plan.operators() instanceof KeyLookup lookup)
                 || lookup.columns().stream().anyMatch(column -> column < 0)) {
             return plan;
         }

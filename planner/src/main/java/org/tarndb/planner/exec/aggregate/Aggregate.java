@@ -27,7 +27,7 @@ public record Aggregate(
         List<List<Integer>> groupingSets,
         List<AggregateCall> calls,
         double estimatedRows)
-        implements Plan {
+        implements Plan.Unary {
     public Aggregate {
         groupColumns = List.copyOf(groupColumns);
         groupingSets = groupingSets.stream().map(List::copyOf).toList();
@@ -39,11 +39,6 @@ public record Aggregate(
             Plan input, List<Integer> groupColumns, List<AggregateCall> calls, double estimatedRows) {
         List<Integer> all = IntStream.range(0, groupColumns.size()).boxed().toList();
         return new Aggregate(input, groupColumns, List.of(all), calls, estimatedRows);
-    }
-
-    @Override
-    public List<Plan> inputs() {
-        return List.of(input);
     }
 
     @Override

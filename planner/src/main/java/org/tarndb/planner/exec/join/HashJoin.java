@@ -47,14 +47,7 @@ public record HashJoin(
 
     public static HashJoin of(
             Plan left, Plan right, JoinKind kind, List<Key> keys, @Nullable Expr condition, double estimatedRows) {
-        return new HashJoin(
-                left,
-                right,
-                kind,
-                keys,
-                condition == null ? null : ExprCompiler.compile(condition),
-                true,
-                estimatedRows);
+        return new HashJoin(left, right, kind, keys, ExprCompiler.compileOptional(condition), true, estimatedRows);
     }
 
     @Override

@@ -21,8 +21,7 @@ public record NestedLoopJoin(
         implements Plan {
     public static NestedLoopJoin of(
             Plan left, Plan right, JoinKind kind, @Nullable Expr condition, double estimatedRows) {
-        return new NestedLoopJoin(
-                left, right, kind, condition == null ? null : ExprCompiler.compile(condition), true, estimatedRows);
+        return new NestedLoopJoin(left, right, kind, ExprCompiler.compileOptional(condition), true, estimatedRows);
     }
 
     @Override

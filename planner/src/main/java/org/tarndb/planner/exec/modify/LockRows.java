@@ -15,7 +15,6 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.RowWriter;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
@@ -24,7 +23,7 @@ import org.tarndb.txn.lock.LockWait;
  * A node that locks the table rows behind each input row, for a locking clause. It produces one row at a time,
  * so a LIMIT above it locks only the rows that it reads, and concurrent queries with SKIP LOCKED get different rows.
  */
-public record LockRows(Plan input, Locks locks) implements Plan {
+public record LockRows(Plan input, Locks locks) implements Plan.Unary {
     private static final double MAX_WAIT_SECONDS = TimeUnit.DAYS.toSeconds(365);
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -75,23 +74,8 @@ public record LockRows(Plan input, Locks locks) implements Plan {
     }
 
     @Override
-    public List<Plan> inputs() {
-        return List.of(input);
-    }
-
-    @Override
-    public List<SqlType> outputTypes() {
-        return input.outputTypes();
-    }
-
-    @Override
     public String describe() {
         return locks.targets.stream().map(Target::toString).collect(Collectors.joining(", ", "LockRows ", ""));
-    }
-
-    @Override
-    public double estimatedRows() {
-        return input.estimatedRows();
     }
 
     @Override

@@ -76,9 +76,9 @@ public record KeyBounds(List<List<Point>> points, List<Interval> intervals, List
         public static Interval of(
                 @Nullable Expr lower, boolean lowerInclusive, @Nullable Expr upper, boolean upperInclusive) {
             return new Interval(
-                    lower == null ? null : ExprCompiler.compile(lower),
+                    ExprCompiler.compileOptional(lower),
                     lowerInclusive,
-                    upper == null ? null : ExprCompiler.compile(upper),
+                    ExprCompiler.compileOptional(upper),
                     upperInclusive);
         }
 

@@ -7,7 +7,6 @@ import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
 /** A scan of rows that are computed on demand, such as those of a system view. */
@@ -32,34 +31,19 @@ public record VirtualScan(String name, List<SqlType> outputTypes, VirtualScan.So
     @Override
     public Operator createOperator(ExecutionContext context) {
         Computed computed = context.shared(this, Computed.class, () -> new Computed(source.rows(context)));
-        return new VirtualScanOperator(computed.rows.iterator(), outputTypes, context);
+        Iterator<@Nullable Object[]> rows = computed.rows.iterator();
+        return Operator.of(
+                () -> {
+                    context.cancellation().throwIfCancelled();
+                    BatchBuilder builder = new BatchBuilder(outputTypes);
+                    while (rows.hasNext() && !builder.isFull()) {
+                        builder.add(rows.next());
+                    }
+                    return builder.isEmpty() ? null : builder.build();
+                },
+                () -> {});
     }
 
     /** The rows of one execution, which a correlated subquery scans many times. */
     private record Computed(Iterable<@Nullable Object[]> rows) {}
-
-    private static final class VirtualScanOperator implements Operator {
-        private final Iterator<@Nullable Object[]> rows;
-        private final List<SqlType> types;
-        private final ExecutionContext context;
-
-        VirtualScanOperator(Iterator<@Nullable Object[]> rows, List<SqlType> types, ExecutionContext context) {
-            this.rows = rows;
-            this.types = types;
-            this.context = context;
-        }
-
-        @Override
-        public @Nullable Batch next() {
-            context.cancellation().throwIfCancelled();
-            BatchBuilder builder = new BatchBuilder(types);
-            while (rows.hasNext() && !builder.isFull()) {
-                builder.add(rows.next());
-            }
-            return builder.isEmpty() ? null : builder.build();
-        }
-
-        @Override
-        public void close() {}
-    }
 }

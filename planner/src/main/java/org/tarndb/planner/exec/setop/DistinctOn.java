@@ -10,32 +10,16 @@ import org.tarndb.planner.exec.sort.RowComparator;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
-import org.tarndb.storage.type.SqlType;
 
 /** A node that keeps the first input row for each combination of values in the key columns, by which the input must be sorted. */
-public record DistinctOn(Plan input, List<Integer> keys) implements Plan {
+public record DistinctOn(Plan input, List<Integer> keys) implements Plan.Unary {
     public DistinctOn {
         keys = List.copyOf(keys);
     }
 
     @Override
-    public List<Plan> inputs() {
-        return List.of(input);
-    }
-
-    @Override
-    public List<SqlType> outputTypes() {
-        return input.outputTypes();
-    }
-
-    @Override
     public String describe() {
         return "DistinctOn " + keys;
-    }
-
-    @Override
-    public double estimatedRows() {
-        return input.estimatedRows();
     }
 
     @Override

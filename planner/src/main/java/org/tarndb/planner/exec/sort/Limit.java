@@ -1,7 +1,6 @@
 package org.tarndb.planner.exec.sort;
 
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -23,23 +22,11 @@ import org.tarndb.storage.type.SqlType;
  * @param fetch the maximum number of rows to return; absent or NULL means no limit
  */
 public record Limit(
-        Plan input, @Nullable CompiledExpr offset, @Nullable CompiledExpr fetch, double estimatedRows) implements Plan {
+        Plan input, @Nullable CompiledExpr offset, @Nullable CompiledExpr fetch, double estimatedRows)
+        implements Plan.Unary {
     public static Limit of(Plan input, @Nullable Expr offset, @Nullable Expr fetch, double estimatedRows) {
         return new Limit(
-                input,
-                offset == null ? null : ExprCompiler.compile(offset),
-                fetch == null ? null : ExprCompiler.compile(fetch),
-                estimatedRows);
-    }
-
-    @Override
-    public List<Plan> inputs() {
-        return List.of(input);
-    }
-
-    @Override
-    public List<SqlType> outputTypes() {
-        return input.outputTypes();
+                input, ExprCompiler.compileOptional(offset), ExprCompiler.compileOptional(fetch), estimatedRows);
     }
 
     @Override

@@ -4,27 +4,11 @@ import java.util.List;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.storage.type.SqlType;
 
 /** A stable sort. */
-public record Sort(Plan input, List<SortKey> keys) implements Plan {
+public record Sort(Plan input, List<SortKey> keys) implements Plan.Unary {
     public Sort {
         keys = List.copyOf(keys);
-    }
-
-    @Override
-    public double estimatedRows() {
-        return input.estimatedRows();
-    }
-
-    @Override
-    public List<Plan> inputs() {
-        return List.of(input);
-    }
-
-    @Override
-    public List<SqlType> outputTypes() {
-        return input.outputTypes();
     }
 
     @Override

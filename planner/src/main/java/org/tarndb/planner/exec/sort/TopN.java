@@ -26,7 +26,7 @@ public record TopN(
         CompiledExpr fetch,
         boolean withTies,
         double estimatedRows)
-        implements Plan {
+        implements Plan.Unary {
 
     public TopN {
         keys = List.copyOf(keys);
@@ -37,20 +37,10 @@ public record TopN(
         return new TopN(
                 input,
                 keys,
-                offset == null ? null : ExprCompiler.compile(offset),
+                ExprCompiler.compileOptional(offset),
                 ExprCompiler.compile(fetch),
                 withTies,
                 estimatedRows);
-    }
-
-    @Override
-    public List<Plan> inputs() {
-        return List.of(input);
-    }
-
-    @Override
-    public List<SqlType> outputTypes() {
-        return input.outputTypes();
     }
 
     @Override

@@ -1,10 +1,8 @@
 package org.tarndb.planner.exec.statement;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.Explainer;
 
 /**
  * The plan for a DDL or utility statement. It resolves names at execution time, so it is valid for any catalog version.
@@ -13,12 +11,6 @@ public non-sealed interface CommandPlan extends StatementPlan {
     /** Executes the command. Returns its rows, or null if {@link #columns()} is empty. */
     @Nullable
     Rows run(SessionControl session);
-
-    /** Returns no lines. EXPLAIN then shows the name of the command. */
-    @Override
-    default List<String> explain(Explainer explainer) {
-        return List.of();
-    }
 
     /** Executes the command like {@link #run}, and also returns its update count. */
     default Result execute(SessionControl session) {

@@ -3,7 +3,6 @@ package org.tarndb.planner.exec.statement;
 import java.util.List;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.ResultBuffer;
@@ -21,10 +20,5 @@ public record EagerQueryPlan(Plan operators, List<ResultColumn> columns, List<Sq
     /** Starts the query for a cursor, which evaluates only the rows that are fetched. */
     public Rows openLazily(ReadView view, StatementContext context) {
         return new PlanRows(operators, columns, context.execution(view));
-    }
-
-    @Override
-    public List<String> explain(Explainer explainer) {
-        return explainer.format(operators);
     }
 }

@@ -3,7 +3,6 @@ package org.tarndb.planner.exec.statement;
 import java.util.List;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.subquery.SubPlan;
@@ -23,10 +22,5 @@ public record LockingPlan(Plan operators, List<ResultColumn> columns, List<SqlTy
     public boolean writes() {
         return operators instanceof WithSubPlans root
                 && root.subPlans().stream().anyMatch(SubPlan::isRequired);
-    }
-
-    @Override
-    public List<String> explain(Explainer explainer) {
-        return explainer.format(operators);
     }
 }

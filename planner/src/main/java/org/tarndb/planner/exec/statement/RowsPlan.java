@@ -3,14 +3,13 @@ package org.tarndb.planner.exec.statement;
 import java.util.List;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /** A query plan that runs an operator tree. */
-public record RowsPlan(Plan plan, List<ResultColumn> columns, List<SqlType> parameterTypes) implements QueryPlan {
+public record RowsPlan(Plan operators, List<ResultColumn> columns, List<SqlType> parameterTypes) implements QueryPlan {
     public RowsPlan {
         columns = List.copyOf(columns);
         parameterTypes = List.copyOf(parameterTypes);
@@ -18,16 +17,6 @@ public record RowsPlan(Plan plan, List<ResultColumn> columns, List<SqlType> para
 
     @Override
     public Rows open(ReadView view, StatementContext context) {
-        return new PlanRows(plan, columns, context.execution(view));
-    }
-
-    @Override
-    public Plan operators() {
-        return plan;
-    }
-
-    @Override
-    public List<String> explain(Explainer explainer) {
-        return explainer.format(plan);
+        return new PlanRows(operators, columns, context.execution(view));
     }
 }

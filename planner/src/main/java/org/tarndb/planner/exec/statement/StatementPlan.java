@@ -43,6 +43,9 @@ public sealed interface StatementPlan permits QueryPlan, LockingPlan, DmlPlan, E
         return null;
     }
 
-    /** Returns the lines of EXPLAIN output. */
-    List<String> explain(Explainer explainer);
+    /** Returns the lines of EXPLAIN output. If there are none, EXPLAIN shows the name of the command. */
+    default List<String> explain(Explainer explainer) {
+        Plan root = operators();
+        return root == null ? List.of() : explainer.format(root);
+    }
 }

@@ -51,25 +51,10 @@ public record CteScan(SubPlan query) implements Plan {
     }
 
     /** A node that discards the rows of correlated tables whenever the query that declares them starts. */
-    public record Scope(Plan input, List<SubPlan> tables) implements Plan {
-        @Override
-        public List<Plan> inputs() {
-            return List.of(input);
-        }
-
-        @Override
-        public List<SqlType> outputTypes() {
-            return input.outputTypes();
-        }
-
+    public record Scope(Plan input, List<SubPlan> tables) implements Plan.Unary {
         @Override
         public String describe() {
             return "CteScope " + tables.stream().map(SubPlan::name).toList();
-        }
-
-        @Override
-        public double estimatedRows() {
-            return input.estimatedRows();
         }
 
         @Override

@@ -1,18 +1,16 @@
 package org.tarndb.planner.exec.subquery;
 
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.storage.type.SqlType;
 
 /**
  * A named plan that runs on demand for a subquery or a materialized common table expression. The planner creates it
  * before its query is optimized and sets the input once, before the statement's plan is shared.
  */
-public final class SubPlan implements Plan {
+public final class SubPlan implements Plan.Unary {
     private final String name;
     private @Nullable Plan input;
     private boolean required;
@@ -41,28 +39,14 @@ public final class SubPlan implements Plan {
         input = plan;
     }
 
-    private Plan input() {
+    @Override
+    public Plan input() {
         return Objects.requireNonNull(input, name);
-    }
-
-    @Override
-    public List<Plan> inputs() {
-        return List.of(input());
-    }
-
-    @Override
-    public List<SqlType> outputTypes() {
-        return input().outputTypes();
     }
 
     @Override
     public String describe() {
         return "SubPlan " + name;
-    }
-
-    @Override
-    public double estimatedRows() {
-        return input().estimatedRows();
     }
 
     @Override

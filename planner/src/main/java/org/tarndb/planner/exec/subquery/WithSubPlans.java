@@ -7,10 +7,9 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.vector.Batch;
-import org.tarndb.storage.type.SqlType;
 
 /** The root of a plan that has subplans. It lists them as inputs and releases their cached rows when it closes. */
-public record WithSubPlans(Plan input, List<SubPlan> subPlans) implements Plan {
+public record WithSubPlans(Plan input, List<SubPlan> subPlans) implements Plan.Unary {
     public WithSubPlans {
         subPlans = List.copyOf(subPlans);
     }
@@ -21,18 +20,8 @@ public record WithSubPlans(Plan input, List<SubPlan> subPlans) implements Plan {
     }
 
     @Override
-    public List<SqlType> outputTypes() {
-        return input.outputTypes();
-    }
-
-    @Override
     public String describe() {
         return "Result";
-    }
-
-    @Override
-    public double estimatedRows() {
-        return input.estimatedRows();
     }
 
     @Override

@@ -19,21 +19,12 @@ import org.tarndb.storage.type.SqlType;
  * A node that evaluates window functions with a common PARTITION BY and ORDER BY. It sorts its input and appends one
  * column per call.
  */
-public record Window(Plan input, List<Integer> partition, List<SortKey> order, List<WindowCall> calls) implements Plan {
+public record Window(Plan input, List<Integer> partition, List<SortKey> order, List<WindowCall> calls)
+        implements Plan.Unary {
     public Window {
         partition = List.copyOf(partition);
         order = List.copyOf(order);
         calls = List.copyOf(calls);
-    }
-
-    @Override
-    public double estimatedRows() {
-        return input.estimatedRows();
-    }
-
-    @Override
-    public List<Plan> inputs() {
-        return List.of(input);
     }
 
     @Override

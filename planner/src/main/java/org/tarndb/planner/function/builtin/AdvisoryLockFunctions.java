@@ -17,11 +17,6 @@ import org.tarndb.txn.lock.LockWait;
 /** PostgreSQL's advisory lock functions. Where those return {@code void}, these return an empty string. */
 final class AdvisoryLockFunctions implements FunctionLibrary {
     @Override
-    public String title() {
-        return "Advisory locks";
-    }
-
-    @Override
     public void declare(Declarations d) {
         declareMode(d, LockMode.EXCLUSIVE, "", "an exclusive");
         declareMode(d, LockMode.SHARE, "_shared", "a shared");

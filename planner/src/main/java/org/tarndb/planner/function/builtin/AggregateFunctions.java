@@ -9,11 +9,6 @@ import org.tarndb.planner.function.WindowFunction;
 /** The signatures of the aggregate and window functions. The executor implements them. */
 final class AggregateFunctions implements FunctionLibrary {
     @Override
-    public String title() {
-        return "Aggregate and window functions";
-    }
-
-    @Override
     public void declare(Declarations d) {
         declareGeneral(d);
         declareCollecting(d);

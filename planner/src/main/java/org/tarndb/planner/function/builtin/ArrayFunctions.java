@@ -22,11 +22,6 @@ import org.tarndb.storage.type.SqlType;
 /** The array operators and functions. Arrays have one dimension, and their subscripts start at 1. */
 final class ArrayFunctions implements FunctionLibrary {
     @Override
-    public String title() {
-        return "Arrays";
-    }
-
-    @Override
     public void declare(Declarations d) {
         declareOperators(d);
         declareInspection(d);

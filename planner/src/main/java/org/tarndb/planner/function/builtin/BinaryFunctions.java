@@ -28,11 +28,6 @@ final class BinaryFunctions implements FunctionLibrary {
     private static final int BASE64_LINE = 76;
 
     @Override
-    public String title() {
-        return "Binary strings and hashes";
-    }
-
-    @Override
     public void declare(Declarations d) {
         strings(d);
         bits(d);

@@ -15,11 +15,6 @@ import org.tarndb.storage.version.SequencePosition;
 /** Functions that use sequences and the search path. */
 final class CatalogFunctions implements FunctionLibrary {
     @Override
-    public String title() {
-        return "Sequences and schemas";
-    }
-
-    @Override
     public void declare(Declarations d) {
         d.scalar(
                         "nextval(sequence T) -> bigint for text, regclass",

@@ -10,11 +10,6 @@ import org.tarndb.txn.cluster.Cluster;
 /** The administration of a replicated database. */
 final class ClusterFunctions implements FunctionLibrary {
     @Override
-    public String title() {
-        return "Cluster administration";
-    }
-
-    @Override
     public void declare(Declarations d) {
         declare(
                 d,

@@ -16,11 +16,6 @@ import org.tarndb.txn.lock.LockOwner;
 /** Functions that identify, cancel and terminate connections. */
 final class ConnectionFunctions implements FunctionLibrary {
     @Override
-    public String title() {
-        return "Connections";
-    }
-
-    @Override
     public void declare(Declarations d) {
         d.scalar("pg_backend_pid() -> integer", "ID of this session.", a ->
                         (long) SystemFunctions.services(a).processId())

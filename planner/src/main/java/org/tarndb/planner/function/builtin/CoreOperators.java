@@ -7,11 +7,6 @@ import org.tarndb.planner.function.Intrinsic;
 /** The signatures of the {@link Intrinsic} operators. */
 final class CoreOperators implements FunctionLibrary {
     @Override
-    public String title() {
-        return "Comparison and arithmetic";
-    }
-
-    @Override
     public void declare(Declarations d) {
         comparison(d, Intrinsic.EQUAL, "Equal.");
         comparison(d, Intrinsic.NOT_EQUAL, "Not equal. Also written `!=`.");

@@ -34,11 +34,6 @@ final class DateTimeFunctions implements FunctionLibrary {
     private static final String TIME_FIELDS = "hour integer, min integer, sec float8";
 
     @Override
-    public String title() {
-        return "Dates and times";
-    }
-
-    @Override
     public void declare(Declarations d) {
         arithmetic(d);
         intervals(d);

@@ -10,11 +10,6 @@ import org.tarndb.storage.error.TarnException;
 /** The functions that list the values of an enum type. */
 final class EnumFunctions implements FunctionLibrary {
     @Override
-    public String title() {
-        return "Enums";
-    }
-
-    @Override
     public void declare(Declarations d) {
         d.scalar("enum_first(anyenum) -> anyenum", "Returns the first value of the argument's type.", a -> end(a, true))
                 .acceptsNulls()

@@ -31,11 +31,6 @@ final class FormattingFunctions implements FunctionLibrary {
     private static final List<String> SIZE_UNITS = List.of("bytes", "kB", "MB", "GB", "TB", "PB");
 
     @Override
-    public String title() {
-        return "Formatting";
-    }
-
-    @Override
     public void declare(Declarations d) {
         d.scalar(
                         "format(text [, any...]) -> text",

@@ -22,11 +22,6 @@ import org.tarndb.storage.type.SqlType;
 /** The operators and functions for {@code json} and {@code jsonb}. */
 final class JsonFunctions implements FunctionLibrary {
     @Override
-    public String title() {
-        return "JSON";
-    }
-
-    @Override
     public void declare(Declarations d) {
         declareAccess(d);
         declarePaths(d);

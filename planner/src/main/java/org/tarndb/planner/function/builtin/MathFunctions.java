@@ -23,11 +23,6 @@ final class MathFunctions implements FunctionLibrary {
     private static final int MAX_FACTORIAL = 32_177;
 
     @Override
-    public String title() {
-        return "Mathematics";
-    }
-
-    @Override
     public void declare(Declarations d) {
         signsAndRounding(d);
         integers(d);

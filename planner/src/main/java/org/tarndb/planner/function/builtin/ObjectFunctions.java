@@ -46,11 +46,6 @@ final class ObjectFunctions implements FunctionLibrary {
     }
 
     @Override
-    public String title() {
-        return "Catalog objects";
-    }
-
-    @Override
     public void declare(Declarations d) {
         casts(d);
         visibility(d);

@@ -25,11 +25,6 @@ final class PatternFunctions implements FunctionLibrary {
     private static final int ELEMENT_BYTES = 48;
 
     @Override
-    public String title() {
-        return "Pattern matching";
-    }
-
-    @Override
     public void declare(Declarations d) {
         operators(d);
         searches(d);

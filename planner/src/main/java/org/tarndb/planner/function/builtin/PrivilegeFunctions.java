@@ -27,11 +27,6 @@ final class PrivilegeFunctions implements FunctionLibrary {
     private static final String GRANT_OPTION = " with grant option";
 
     @Override
-    public String title() {
-        return "Privileges";
-    }
-
-    @Override
     public void declare(Declarations d) {
         lookup(
                 d,

@@ -18,11 +18,6 @@ import org.tarndb.storage.type.TimeZones;
 /** The overloads of {@code generate_series}. They compute each value on demand. */
 final class SeriesFunctions implements FunctionLibrary {
     @Override
-    public String title() {
-        return "Series";
-    }
-
-    @Override
     public void declare(Declarations d) {
 
         d.setReturning(

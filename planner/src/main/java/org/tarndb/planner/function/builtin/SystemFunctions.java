@@ -23,11 +23,6 @@ final class SystemFunctions implements FunctionLibrary {
     private static final int RFC_VARIANT = 2;
 
     @Override
-    public String title() {
-        return "Conditionals, clock and session";
-    }
-
-    @Override
     public void declare(Declarations d) {
         conditionals(d);
         clock(d);

@@ -25,11 +25,6 @@ final class TextFunctions implements FunctionLibrary {
     private static final int SHORT_SEARCH = 32;
 
     @Override
-    public String title() {
-        return "Strings";
-    }
-
-    @Override
     public void declare(Declarations d) {
         inspection(d);
         substrings(d);

@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.scan.IndexScan;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -45,13 +45,24 @@ public record KeyAccess(
                 excluded.stream().map(Sargable::keyBounds).toList());
     }
 
+    /** Creates a scan, which reads either table rows or only the entries of the index. */
+    public Plan scan(
+            boolean indexOnly, List<Integer> columns, boolean descending, @Nullable Expr filter, double estimatedRows) {
+        return new TableScan(
+                table,
+                index,
+                indexOnly,
+                columns,
+                keyBounds(),
+                descending,
+                ExprCompiler.compileOptional(filter),
+                estimatedRows);
+    }
+
     /** Creates a plan that reads table rows. {@code filter} refers to the output {@code columns}. */
     public Plan plan(List<Integer> columns, boolean descending, @Nullable Expr filter, double estimatedRows) {
-        if (index != null) {
-            return IndexScan.of(table, index, columns, keyBounds(), descending, filter, estimatedRows);
-        }
-        if (!isUniqueLookup()) {
-            return TableScan.of(table, columns, keyBounds(), descending, filter, estimatedRows);
+        if (index != null || !isUniqueLookup()) {
+            return scan(false, columns, descending, filter, estimatedRows);
         }
         Plan lookup = KeyLookup.of(
                 table,

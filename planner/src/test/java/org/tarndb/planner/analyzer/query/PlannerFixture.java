@@ -23,7 +23,7 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
-import org.tarndb.planner.exec.VersionResolver;
+import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.optimizer.AccessPaths;
@@ -82,7 +82,7 @@ final class PlannerFixture implements AutoCloseable {
                 new ParameterTypes(parameterTypes),
                 Cancellation.never());
         QueryPlanner planner = new QueryCompilation(
-                context, new PlanContext(session.view(), VersionResolver.CURRENT, () -> systemViews, access));
+                context, new PlanContext(session.view(), PlanRunner.CURRENT, () -> systemViews, access));
         PlannedQuery planned = statement instanceof Query query
                 ? planner.plan(query)
                 : new PlannedQuery(
@@ -119,7 +119,7 @@ final class PlannerFixture implements AutoCloseable {
                 memory.newQuery(),
                 new SessionInfo("TESTER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
                 Entropy.system(),
-                VersionResolver.CURRENT);
+                PlanRunner.CURRENT);
         List<List<@Nullable Object>> result = new ArrayList<>();
         try (Rows rows = new PlanRows(query.plan(), query.columns(), context)) {
             while (rows.next()) {

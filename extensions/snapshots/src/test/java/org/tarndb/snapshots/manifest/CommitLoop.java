@@ -11,7 +11,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** An optimistic commit loop that rebases and retries after each conflict. Thread-safe. */
+/** A writer for tests of the manifest protocol, which rebases and retries after each conflict. Thread-safe. */
 public final class CommitLoop {
     /**
      * Retry limits.
@@ -90,7 +90,7 @@ public final class CommitLoop {
                     log.getLatestManifestLocation(table).map(location -> log.read(table, location));
             long version = manifest.map(Manifest::version).orElse(0L);
             if (conflict != null && conflict.table().equals(table) && version < conflict.version()) {
-                throw ProtocolErrors.inconsistent(table, conflict.version(), version);
+                throw inconsistent(table, conflict.version(), version);
             }
             latest.add(manifest);
         }
@@ -105,10 +105,28 @@ public final class CommitLoop {
         List<ManifestDraft> drafts = new ArrayList<>();
         for (int i = 0; i < tables.size(); i++) {
             ManifestLocation predecessor =
-                    latest.get(i).map(Manifest::hashedLocation).orElse(null);
+                    latest.get(i).map(CommitLoop::hashedLocation).orElse(null);
             drafts.add(ManifestDraft.next(tables.get(i), predecessor, manifests.get(i)));
         }
         return drafts;
+    }
+
+    private static TarnException inconsistent(ManifestTable table, long version, long latest) {
+        return new TarnException(ErrorCode.MANIFEST_STORE_INCONSISTENT, "manifest store is inconsistent")
+                .withDetail("It rejected " + ProtocolErrors.name(table, version)
+                        + " as a duplicate but reports version " + latest + " as the latest.")
+                .withHint("Use a strongly consistent store that has not been restored from a backup.");
+    }
+
+    /** Returns the location with a hash computed from the content, for versions that have no recorded hash. */
+    static ManifestLocation hashedLocation(Manifest manifest) {
+        ManifestLocation location = manifest.location();
+        return new ManifestLocation(
+                location.version(),
+                location.path(),
+                location.sizeBytes(),
+                Sha256.of(manifest.content()),
+                location.eTag());
     }
 
     private TarnException tooMuchContention(List<ManifestTable> tables, PutResult.@Nullable Conflict conflict) {
