@@ -2,10 +2,10 @@ package org.tarndb.txn.matrix;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /** The model of one table version and the commit that created it. The mutable fields track the commit's outcome. */
 final class ModelVersion {
@@ -57,8 +57,8 @@ final class ModelVersion {
     final NavigableMap<Long, Row> rows;
     final IndexState index;
     final Cursor cursor;
-    /** The commit's write set. A null value is a deletion. */
-    final NavigableMap<Long, @Nullable Row> written;
+    /** The primary keys of the rows that received their unique key after the registration. */
+    final Set<Long> writtenKeys = new HashSet<>();
 
     final boolean hasTable;
     final boolean journaled;
@@ -66,25 +66,18 @@ final class ModelVersion {
     boolean confirmed;
     boolean rolledBack;
 
-    ModelVersion(
-            long ordinal,
-            Kind kind,
-            NavigableMap<Long, Row> rows,
-            IndexState index,
-            Cursor cursor,
-            NavigableMap<Long, @Nullable Row> written) {
+    ModelVersion(long ordinal, Kind kind, NavigableMap<Long, Row> rows, IndexState index, Cursor cursor) {
         this.ordinal = ordinal;
         this.kind = kind;
         this.rows = Collections.unmodifiableNavigableMap(rows);
         this.index = index;
         this.cursor = cursor;
-        this.written = written;
         this.hasTable = kind != Kind.DROPPED_TABLE;
         this.journaled = kind != Kind.STEP;
     }
 
     static ModelVersion start(NavigableMap<Long, Row> rows) {
-        return new ModelVersion(0, Kind.START, rows, IndexState.ABSENT, Cursor.NOTHING, new TreeMap<>());
+        return new ModelVersion(0, Kind.START, rows, IndexState.ABSENT, Cursor.NOTHING);
     }
 
     boolean isConfirmable() {
