@@ -1,95 +1,81 @@
 package org.tarndb.planner.system;
 
-import static org.tarndb.planner.system.InformationSchema.number;
-import static org.tarndb.planner.system.InformationSchema.row;
-import static org.tarndb.planner.system.InformationSchema.text;
-import static org.tarndb.planner.system.MonitoringViews.time;
-import static org.tarndb.planner.system.MonitoringViews.timestamp;
+import static org.tarndb.planner.system.ViewBuilder.view;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
-import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.function.ClientConnection;
-import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.LockStatus;
 
 /** The view {@code pg_stat_activity}, which lists the network connections. */
 final class ActivityView {
 
-    private static final List<VirtualTable.Column> COLUMNS = List.of(
-            text("datname"),
-            number("pid"),
-            text("usename"),
-            text("application_name"),
-            text("backend_type"),
-            text("query"),
-            text("state"),
-            text("wait_event_type"),
-            text("wait_event"),
-            text("client_addr"),
-            number("client_port"),
-            timestamp("backend_start"),
-            timestamp("xact_start"),
-            timestamp("query_start"),
-            timestamp("state_change"));
-    /** The number of leading columns that every user may see. */
-    private static final int PUBLIC_COLUMNS = 5;
+    /**
+     * A connection.
+     *
+     * @param lock the kind of lock that it waits for, or null
+     * @param visible whether the reader may see more than the columns that identify it
+     */
+    private record Backend(
+            ClientConnection connection,
+            ClientConnection.Activity activity,
+            @Nullable String lock,
+            boolean visible) {
+        boolean isIdle() {
+            return activity.state().startsWith("idle");
+        }
+    }
 
     private ActivityView() {}
 
-    static VirtualTable create(@Nullable Database database) {
-        return new VirtualTable("pg_stat_activity", COLUMNS, context -> {
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            List<LockStatus> waits = database == null
-                    ? List.of()
-                    : database.lockStatuses().stream()
-                            .filter(lock -> !lock.granted())
-                            .toList();
-            context.session()
-                    .services()
-                    .connections()
-                    .forEach(connection -> rows.add(describe(connection, waits, context.session())));
-            return rows;
-        });
+    static ViewBuilder<?> create(@Nullable Database database) {
+        return view("pg_stat_activity", scan -> list(database, scan.services()))
+                .text("datname", b -> Catalog.SQL_NAME)
+                .column("pid int4", b -> b.connection.processId())
+                .text("usename", b -> b.connection.user())
+                .text("application_name", b -> b.activity.applicationName())
+                .text("backend_type", b -> "client backend")
+                .text("query", b -> b.visible ? Passwords.redact(b.activity.query()) : "<insufficient privilege>")
+                .text("state", restricted(b -> b.activity.state()))
+                .text("wait_event_type", restricted(b -> b.isIdle() ? "Client" : b.lock == null ? null : "Lock"))
+                .text("wait_event", restricted(b -> b.isIdle() ? "ClientRead" : b.lock))
+                .text(
+                        "client_addr",
+                        restricted(b -> b.activity.client().getAddress().getHostAddress()))
+                .column("client_port int4", restricted(b -> b.activity.client().getPort()))
+                .timestamp("backend_start", restricted(b -> b.activity.connected()))
+                .timestamp("xact_start", restricted(b -> b.activity.transactionStart()))
+                .timestamp("query_start", restricted(b -> b.activity.queryStart()))
+                .timestamp("state_change", restricted(b -> b.activity.stateChange()));
     }
 
-    private static @Nullable Object[] describe(
-            ClientConnection connection, List<LockStatus> waits, SessionInfo reader) {
-        ClientConnection.Activity activity = connection.activity();
-        boolean idle = activity.state().startsWith("idle");
-        String lock = waits.stream()
-                .filter(wait -> connection.includes(wait.owner()))
-                .map(wait -> wait.kind().name().toLowerCase(Locale.ROOT))
-                .findFirst()
-                .orElse(null);
-        @Nullable
-        Object[] row = row(
-                reader.catalog(),
-                (long) connection.processId(),
-                connection.user(),
-                activity.applicationName(),
-                "client backend",
-                Passwords.redact(activity.query()),
-                activity.state(),
-                idle ? "Client" : lock == null ? null : "Lock",
-                idle ? "ClientRead" : lock,
-                activity.client().getAddress().getHostAddress(),
-                (long) activity.client().getPort(),
-                time(activity.connected()),
-                time(activity.transactionStart()),
-                time(activity.queryStart()),
-                time(activity.stateChange()));
-        Authorizer user = reader.services().authorizer();
-        if (connection.userId() != user.userId() && !user.isAdministrator()) {
-            Arrays.fill(row, PUBLIC_COLUMNS, row.length, null);
-            row[PUBLIC_COLUMNS] = "<insufficient privilege>";
-        }
-        return row;
+    private static ViewBuilder.Property<Backend> restricted(ViewBuilder.Property<Backend> property) {
+        return backend -> backend.visible ? property.of(backend) : null;
+    }
+
+    private static Stream<Backend> list(@Nullable Database database, SessionServices reader) {
+        List<LockStatus> waits = database == null
+                ? List.of()
+                : database.lockStatuses().stream()
+                        .filter(lock -> !lock.granted())
+                        .toList();
+        Authorizer user = reader.authorizer();
+        return reader.connections().stream()
+                .map(connection -> new Backend(
+                        connection,
+                        connection.activity(),
+                        waits.stream()
+                                .filter(wait -> connection.includes(wait.owner()))
+                                .map(wait -> wait.kind().name().toLowerCase(Locale.ROOT))
+                                .findFirst()
+                                .orElse(null),
+                        connection.userId() == user.userId() || user.isAdministrator()));
     }
 }

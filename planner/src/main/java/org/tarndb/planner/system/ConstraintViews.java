@@ -1,234 +1,161 @@
 package org.tarndb.planner.system;
 
-import static org.tarndb.planner.system.InformationSchema.number;
-import static org.tarndb.planner.system.InformationSchema.text;
+import static java.util.Objects.requireNonNull;
+import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.algebra.VirtualTable;
-import org.tarndb.planner.algebra.VirtualTable.Column;
 import org.tarndb.planner.catalog.PgConstraint;
-import org.tarndb.planner.catalog.PgObjects;
-import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.TarnException;
 
 /** The standard views that describe constraints (ISO/IEC 9075-11, subclauses 6.20, 6.41, 6.47 and 6.58). */
 final class ConstraintViews {
-    /** A function that appends the view rows for one table. */
-    private interface TableRows {
-        void add(TableDef table, ExecutionContext context, List<@Nullable Object[]> rows);
+    /** A constraint with its key columns, if any. {@code foreignKey} is null for the other types. */
+    private record Constraint(
+            TableDef table,
+            String name,
+            String type,
+            List<Integer> key,
+            @Nullable ForeignKeyDef foreignKey) {
+        ObjectName qualifiedName() {
+            return new ObjectName(table.name().schema(), name);
+        }
     }
+
+    private record KeyColumn(Constraint constraint, int position) {}
+
+    private record Reference(Constraint constraint, ForeignKeyDef key, TableDef referenced) {}
+
+    private record UsedColumn(PgConstraint constraint, TableDef table, int ordinal) {}
+
+    private record Check(TableDef table, CheckDef check) {}
 
     private ConstraintViews() {}
 
-    static List<VirtualTable> all() {
+    static List<ViewBuilder<?>> all() {
         return List.of(
-                view(
-                        "table_constraints",
-                        ConstraintViews::tableConstraints,
-                        text("table_catalog"),
-                        text("table_schema"),
-                        text("table_name"),
-                        text("constraint_type"),
-                        text("is_deferrable"),
-                        text("initially_deferred")),
-                view(
-                        "key_column_usage",
-                        ConstraintViews::keyColumnUsage,
-                        text("table_catalog"),
-                        text("table_schema"),
-                        text("table_name"),
-                        text("column_name"),
-                        number("ordinal_position"),
-                        number("position_in_unique_constraint")),
-                view(
-                        "referential_constraints",
-                        ConstraintViews::referentialConstraints,
-                        text("unique_constraint_catalog"),
-                        text("unique_constraint_schema"),
-                        text("unique_constraint_name"),
-                        text("match_option"),
-                        text("update_rule"),
-                        text("delete_rule")),
-                view(
-                        "constraint_column_usage",
-                        ConstraintViews::constraintColumnUsage,
-                        text("table_catalog"),
-                        text("table_schema"),
-                        text("table_name"),
-                        text("column_name")),
-                view("check_constraints", ConstraintViews::checkConstraints, text("check_clause")));
+                tableConstraints(),
+                keyColumnUsage(),
+                referentialConstraints(),
+                constraintColumnUsage(),
+                checkConstraints());
     }
 
-    private static VirtualTable view(String name, TableRows source, Column... rest) {
-        List<Column> columns = new ArrayList<>(
-                List.of(text("constraint_catalog"), text("constraint_schema"), text("constraint_name")));
-        columns.addAll(List.of(rest));
-        return new VirtualTable(name, columns, context -> {
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            for (TableDef table : InformationSchema.objects(context, TableDef.class)) {
-                source.add(table, context, rows);
+    /** Returns the constraints of the visible tables, excluding those that are still being added online. */
+    private static Stream<Constraint> constraints(ViewBuilder.Scan scan) {
+        return scan.visible(TableDef.class).flatMap(table -> {
+            List<Constraint> all = new ArrayList<>();
+            if (table.hasPrimaryKey()) {
+                all.add(new Constraint(table, table.primaryKeyName(), "PRIMARY KEY", table.primaryKey(), null));
             }
-            if (name.equals("check_constraints")) {
-                DomainViews.visible(context).forEach(domain -> source.add(domain.asTable(), context, rows));
+            for (IndexDef index : table.indexes()) {
+                if (index.isUniqueConstraint() && index.isActive()) {
+                    List<Integer> key =
+                            index.columns().stream().map(IndexColumn::ordinal).toList();
+                    all.add(new Constraint(table, index.name(), "UNIQUE", key, null));
+                }
             }
-            return rows;
+            table.checks().forEach(check -> all.add(new Constraint(table, check.name(), "CHECK", List.of(), null)));
+            table.foreignKeys().stream()
+                    .filter(ForeignKeyDef::isActive)
+                    .forEach(key -> all.add(new Constraint(table, key.name(), "FOREIGN KEY", key.columns(), key)));
+            return all.stream();
         });
     }
 
-    /** Creates a row that starts with the constraint's catalog, schema and name. */
-    private static @Nullable Object[] row(
-            ExecutionContext context, TableDef table, String constraint, @Nullable Object... rest) {
-        @Nullable Object[] row = new @Nullable Object[rest.length + 3];
-        row[0] = context.session().catalog();
-        row[1] = table.name().schema();
-        row[2] = constraint;
-        System.arraycopy(rest, 0, row, 3, rest.length);
-        return row;
+    private static ViewBuilder<?> tableConstraints() {
+        return view("table_constraints", ConstraintViews::constraints)
+                .name("constraint", Constraint::qualifiedName)
+                .name("table", c -> c.table.name())
+                .text("constraint_type", Constraint::type)
+                .yesNo("is_deferrable", c -> c.foreignKey != null && c.foreignKey.deferrable())
+                .yesNo("initially_deferred", c -> c.foreignKey != null && c.foreignKey.initiallyDeferred());
     }
 
-    private static void tableConstraints(TableDef table, ExecutionContext context, List<@Nullable Object[]> rows) {
-        BiConsumer<String, String> add = (name, type) -> rows.add(row(
-                context,
-                table,
-                name,
-                context.session().catalog(),
-                table.name().schema(),
-                table.name().name(),
-                type,
-                "NO",
-                "NO"));
-        if (table.hasPrimaryKey()) {
-            add.accept(table.primaryKeyName(), "PRIMARY KEY");
-        }
-        for (IndexDef index : table.indexes()) {
-            if (index.isUniqueConstraint() && index.isActive()) {
-                add.accept(index.name(), "UNIQUE");
-            }
-        }
-        for (CheckDef check : table.checks()) {
-            add.accept(check.name(), "CHECK");
-        }
-        for (ForeignKeyDef key : activeForeignKeys(table)) {
-            rows.add(row(
-                    context,
-                    table,
-                    key.name(),
-                    context.session().catalog(),
-                    table.name().schema(),
-                    table.name().name(),
-                    "FOREIGN KEY",
-                    key.deferrable() ? "YES" : "NO",
-                    key.initiallyDeferred() ? "YES" : "NO"));
-        }
+    /** A foreign key column references the column at the same position of the referenced key. */
+    private static ViewBuilder<?> keyColumnUsage() {
+        return view(
+                        "key_column_usage",
+                        scan -> constraints(scan)
+                                .flatMap(c -> IntStream.range(0, c.key.size()).mapToObj(i -> new KeyColumn(c, i))))
+                .name("constraint", k -> k.constraint.qualifiedName())
+                .name("table", k -> k.constraint.table.name())
+                .text(
+                        "column_name",
+                        k -> k.constraint
+                                .table
+                                .columns()
+                                .get(k.constraint.key.get(k.position))
+                                .name())
+                .column("ordinal_position int4", k -> k.position + 1)
+                .column(
+                        "position_in_unique_constraint int4",
+                        k -> k.constraint.foreignKey == null ? null : k.position + 1);
     }
 
-    private static void keyColumnUsage(TableDef table, ExecutionContext context, List<@Nullable Object[]> rows) {
-        addKeyColumnRows(context, table, table.primaryKeyName(), table.primaryKey(), false, rows);
-        for (IndexDef index : table.indexes()) {
-            if (index.isUniqueConstraint() && index.isActive()) {
-                addKeyColumnRows(context, table, index.name(), ordinals(index), false, rows);
-            }
-        }
-        for (ForeignKeyDef key : activeForeignKeys(table)) {
-            addKeyColumnRows(context, table, key.name(), key.columns(), true, rows);
-        }
+    private static ViewBuilder<?> referentialConstraints() {
+        return view(
+                        "referential_constraints",
+                        scan -> constraints(scan)
+                                .flatMap(c -> Stream.ofNullable(c.foreignKey)
+                                        .map(key -> new Reference(
+                                                c,
+                                                key,
+                                                requireNonNull(scan.catalog().table(key.referencedTableId()))))))
+                .name("constraint", r -> r.constraint.qualifiedName())
+                .name("unique_constraint", r -> {
+                    IndexDef index = r.referenced.index(r.key.referencedIndexId());
+                    return new ObjectName(
+                            r.referenced.name().schema(), index == null ? r.referenced.primaryKeyName() : index.name());
+                })
+                .constants("match_option varchar=NONE")
+                .text("update_rule", r -> r.key.onUpdate().sql())
+                .text("delete_rule", r -> r.key.onDelete().sql());
     }
 
-    /** Returns a table's foreign keys, excluding those that are still being added online. */
-    private static List<ForeignKeyDef> activeForeignKeys(TableDef table) {
-        return table.foreignKeys().stream().filter(ForeignKeyDef::isActive).toList();
+    private static ViewBuilder<?> constraintColumnUsage() {
+        return view(
+                        "constraint_column_usage",
+                        scan -> scan.visible(TableDef.class)
+                                .flatMap(table -> scan.objects()
+                                        .constraints()
+                                        .filter(c -> c.table().id() == table.id()))
+                                .flatMap(ConstraintViews::usedColumns))
+                .name(
+                        "constraint",
+                        u -> new ObjectName(u.constraint.table().name().schema(), u.constraint.name()))
+                .name("table", u -> u.table.name())
+                .text("column_name", u -> u.table.columns().get(u.ordinal).name());
     }
 
-    private static List<Integer> ordinals(IndexDef index) {
-        return index.columns().stream().map(IndexColumn::ordinal).toList();
+    /** Returns the columns that a constraint uses. For a foreign key, these are the referenced columns. */
+    private static Stream<UsedColumn> usedColumns(PgConstraint constraint) {
+        PgRelation index = constraint.index();
+        TableDef table = index == null ? constraint.table() : index.table();
+        return (index == null ? constraint.columns() : constraint.indexColumns())
+                .stream().map(ordinal -> new UsedColumn(constraint, table, ordinal));
     }
 
-    /**
-     * Appends one row per key column. A foreign key column references the column at the same position of the referenced
-     * key.
-     */
-    private static void addKeyColumnRows(
-            ExecutionContext context,
-            TableDef table,
-            String constraint,
-            List<Integer> ordinals,
-            boolean isForeignKey,
-            List<@Nullable Object[]> rows) {
-        for (int i = 0; i < ordinals.size(); i++) {
-            rows.add(row(
-                    context,
-                    table,
-                    constraint,
-                    context.session().catalog(),
-                    table.name().schema(),
-                    table.name().name(),
-                    table.columns().get(ordinals.get(i)).name(),
-                    (long) i + 1,
-                    isForeignKey ? Long.valueOf((long) i + 1) : null));
-        }
-    }
-
-    private static void referentialConstraints(
-            TableDef table, ExecutionContext context, List<@Nullable Object[]> rows) {
-        Catalog catalog = context.view().catalog();
-        for (ForeignKeyDef key : activeForeignKeys(table)) {
-            TableDef referenced = catalog.table(key.referencedTableId());
-            if (referenced == null) {
-                throw TarnException.internal("foreign key \"" + key.name() + "\" references a missing table");
-            }
-            IndexDef index = referenced.index(key.referencedIndexId());
-            rows.add(row(
-                    context,
-                    table,
-                    key.name(),
-                    context.session().catalog(),
-                    referenced.name().schema(),
-                    index == null ? referenced.primaryKeyName() : index.name(),
-                    "NONE",
-                    key.onUpdate().sql(),
-                    key.onDelete().sql()));
-        }
-    }
-
-    /** Appends the columns that each constraint uses. For a foreign key, these are the referenced columns. */
-    private static void constraintColumnUsage(TableDef table, ExecutionContext context, List<@Nullable Object[]> rows) {
-        PgObjects objects =
-                context.session().services().catalog().describe(context.view().catalog());
-        for (PgConstraint constraint : objects.constraints()
-                .filter(candidate -> candidate.table().id() == table.id())
-                .toList()) {
-            TableDef used =
-                    constraint.index() == null ? table : constraint.index().table();
-            for (int ordinal : constraint.index() == null ? constraint.columns() : constraint.indexColumns()) {
-                rows.add(row(
-                        context,
-                        table,
-                        constraint.name(),
-                        context.session().catalog(),
-                        used.name().schema(),
-                        used.name().name(),
-                        used.columns().get(ordinal).name()));
-            }
-        }
-    }
-
-    private static void checkConstraints(TableDef table, ExecutionContext context, List<@Nullable Object[]> rows) {
-        for (CheckDef check : table.checks()) {
-            rows.add(row(
-                    context,
-                    table,
-                    check.name(),
-                    check.condition().equals(DomainDef.NOT_NULL) ? "VALUE IS NOT NULL" : check.sql()));
-        }
+    private static ViewBuilder<?> checkConstraints() {
+        return view(
+                        "check_constraints",
+                        scan -> Stream.concat(
+                                        scan.visible(TableDef.class),
+                                        DomainViews.visible(scan).map(DomainDef::asTable))
+                                .flatMap(table -> table.checks().stream().map(check -> new Check(table, check))))
+                .name("constraint", c -> new ObjectName(c.table.name().schema(), c.check.name()))
+                .text(
+                        "check_clause",
+                        c -> c.check.condition().equals(DomainDef.NOT_NULL) ? "VALUE IS NOT NULL" : c.check.sql());
     }
 }

@@ -1,37 +1,33 @@
 package org.tarndb.planner.system;
 
+import static org.tarndb.planner.system.ViewBuilder.optional;
+import static org.tarndb.planner.system.ViewBuilder.view;
 import static org.tarndb.storage.type.SqlType.BIGINT;
 import static org.tarndb.storage.type.SqlType.INTEGER;
-import static org.tarndb.storage.type.SqlType.VARCHAR;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
-import org.tarndb.planner.algebra.VirtualTable.Column;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgObjects;
-import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
-import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.IndexColumn;
-import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -40,24 +36,36 @@ import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.Database;
-import org.tarndb.txn.DatabaseStatus;
-import org.tarndb.txn.backup.Archiver;
-import org.tarndb.txn.backup.Backups;
-import org.tarndb.txn.history.HistoryStatus;
 
 /**
  * The views of {@code information_schema}: a subset of ISO/IEC 9075-11, plus Tarn's index and monitoring views. The
  * catalog views describe the catalog version that the statement reads.
  */
 public final class InformationSchema {
-    private static final String YES = "YES";
-    private static final String NO = "NO";
     private static final int CACHED_CATALOGS = 4;
+
+    private record Listed(ObjectName name, String type) {}
+
+    private record Privileged(SchemaObject table, TableInfo.Grant grant) {}
+
+    /** @param sequence the sequence of an identity column, or null */
+    private record TableColumn(
+            SchemaObject table,
+            int ordinal,
+            ColumnDef column,
+            @Nullable SequenceDef sequence) {}
+
+    private record Index(TableDef table, String name, IndexShape shape, boolean primary, IndexState state) {}
+
+    /** @param part the key part, or null for an included column */
+    private record IndexPart(
+            Index index,
+            int position,
+            int ordinal,
+            @Nullable IndexColumn part) {}
 
     private final Map<String, VirtualTable> tables = new LinkedHashMap<>();
     private final Cache<Catalog, PgObjects> descriptions = Caffeine.newBuilder()
@@ -71,20 +79,16 @@ public final class InformationSchema {
      * @param database the source for the monitoring views, or null to leave them empty
      */
     public InformationSchema(@Nullable Database database) {
-        addSchemataView();
-        addTablesView();
-        addColumnsView();
-        addViewsView();
-        addSequencesView();
-        addPrivilegesView("table_privileges", true);
-        addPrivilegesView("role_table_grants", false);
-        DomainViews.all().forEach(view -> tables.put(view.name(), view));
-        ConstraintViews.all().forEach(view -> tables.put(view.name(), view));
-        addIndexesView();
-        addIndexColumnsView();
-        new MonitoringViews(database).all().forEach(view -> tables.put(view.name(), view));
-        addDatabaseView(database);
-        tables.put("pg_stat_activity", ActivityView.create(database));
+        Stream.of(
+                        List.of(schemata(), tables(), columns(), views(), sequences()),
+                        List.of(privileges("table_privileges", true), privileges("role_table_grants", false)),
+                        DomainViews.all(),
+                        ConstraintViews.all(),
+                        List.of(indexes(), indexColumns()),
+                        new MonitoringViews(database).all())
+                .flatMap(List::stream)
+                .map(ViewBuilder::build)
+                .forEach(view -> tables.put(view.name(), view));
         tables.replaceAll((name, view) ->
                 name.startsWith("tarn_") && !name.startsWith("tarn_job") ? view.forAdministrators() : view);
     }
@@ -115,137 +119,56 @@ public final class InformationSchema {
         return objects;
     }
 
-    /** Registers a view. The {@code rows} function appends the view's rows to a list. */
-    private void add(String name, List<Column> columns, BiConsumer<ExecutionContext, List<@Nullable Object[]>> rows) {
-        tables.put(name, new VirtualTable(name, columns, context -> {
-            List<@Nullable Object[]> list = new ArrayList<>();
-            rows.accept(context, list);
-            return list;
-        }));
+    private static ViewBuilder<?> schemata() {
+        return view(
+                        "schemata",
+                        scan -> Stream.concat(
+                                Stream.of(Catalog.INFORMATION_SCHEMA),
+                                scan.catalog().schemas().stream()
+                                        .filter(scan.context().session().searchPath()::canAccess)))
+                .text("catalog_name", schema -> Catalog.SQL_NAME)
+                .text("schema_name", schema -> schema);
     }
 
-    /** Returns a string column. One that holds identifiers truncates the literals that it is compared with. */
-    static Column text(String name) {
-        return new Column(name, name.matches(".*_(catalog|schema|name)|grant(or|ee)") ? SqlType.NAME : VARCHAR);
+    private ViewBuilder<?> tables() {
+        return view("tables", this::listTables).name("table", Listed::name).text("table_type", Listed::type);
     }
 
-    static Column number(String name) {
-        return new Column(name, INTEGER);
+    private Stream<Listed> listTables(ViewBuilder.Scan scan) {
+        Stream<ObjectName> views = Stream.concat(
+                scan.visible(ViewDef.class).map(ViewDef::name),
+                tables.values().stream().map(VirtualTable::qualifiedName));
+        return Stream.concat(
+                scan.visible(TableDef.class)
+                        .map(TableDef::name)
+                        .map(name -> new Listed(name, name.isTemporary() ? "LOCAL TEMPORARY" : "BASE TABLE")),
+                views.map(name -> new Listed(name, "VIEW")));
     }
 
-    static Column bigint(String name) {
-        return new Column(name, BIGINT);
+    private static ViewBuilder<?> views() {
+        return view("views", scan -> scan.visible(ViewDef.class))
+                .name("table", ViewDef::name)
+                .text("view_definition", ViewDef::sql)
+                .constants("check_option varchar=NONE, is_updatable varchar=NO, is_insertable_into varchar=NO");
     }
 
-    static @Nullable Object[] row(@Nullable Object... values) {
-        return values;
+    private static ViewBuilder<?> privileges(String name, boolean includesPublic) {
+        return view(name, scan -> listPrivileges(scan, includesPublic))
+                .text("grantor", p -> p.grant.grantor())
+                .text("grantee", p -> p.grant.grantee())
+                .name("table", p -> p.table.name())
+                .text("privilege_type", p -> p.grant.privilege())
+                .yesNo("is_grantable", p -> p.grant.grantable());
     }
 
-    private static Catalog catalog(ExecutionContext context) {
-        return context.view().catalog();
-    }
-
-    /** Returns the objects of one class, if the user owns them or has a privilege on them. */
-    static <T extends SchemaObject> List<T> objects(ExecutionContext context, Class<T> type) {
-        return catalog(context).objects(type).stream()
-                .filter(object ->
-                        context.session().searchPath().canAccess(object.name().schema()))
-                .filter(object -> authorizer(context).canSee(ObjectAddress.of(object)))
-                .toList();
-    }
-
-    static Authorizer authorizer(ExecutionContext context) {
-        return context.session().services().authorizer();
-    }
-
-    private static String database(ExecutionContext context) {
-        return context.session().catalog();
-    }
-
-    static String yesNo(boolean value) {
-        return value ? YES : NO;
-    }
-
-    private void addSchemataView() {
-        add("schemata", List.of(text("catalog_name"), text("schema_name")), (context, rows) -> {
-            rows.add(row(database(context), Catalog.INFORMATION_SCHEMA));
-            for (String schema : catalog(context).schemas()) {
-                if (context.session().searchPath().canAccess(schema)) {
-                    rows.add(row(database(context), schema));
-                }
-            }
-        });
-    }
-
-    private void addTablesView() {
-        List<Column> columns =
-                List.of(text("table_catalog"), text("table_schema"), text("table_name"), text("table_type"));
-        add("tables", columns, (context, rows) -> {
-            for (TableDef table : objects(context, TableDef.class)) {
-                rows.add(row(
-                        database(context),
-                        table.name().schema(),
-                        table.name().name(),
-                        table.name().isTemporary() ? "LOCAL TEMPORARY" : "BASE TABLE"));
-            }
-            for (ViewDef view : objects(context, ViewDef.class)) {
-                rows.add(
-                        row(database(context), view.name().schema(), view.name().name(), "VIEW"));
-            }
-            for (VirtualTable view : tables.values()) {
-                rows.add(row(database(context), view.qualifiedName().schema(), view.name(), "VIEW"));
-            }
-        });
-    }
-
-    private void addViewsView() {
-        List<Column> columns = List.of(
-                text("table_catalog"),
-                text("table_schema"),
-                text("table_name"),
-                text("view_definition"),
-                text("check_option"),
-                text("is_updatable"),
-                text("is_insertable_into"));
-        add("views", columns, (context, rows) -> {
-            for (ViewDef view : objects(context, ViewDef.class)) {
-                rows.add(
-                        row(database(context), view.name().schema(), view.name().name(), view.sql(), "NONE", NO, NO));
-            }
-        });
-    }
-
-    private void addPrivilegesView(String name, boolean includesPublic) {
-        List<Column> columns = List.of(
-                text("grantor"),
-                text("grantee"),
-                text("table_catalog"),
-                text("table_schema"),
-                text("table_name"),
-                text("privilege_type"),
-                text("is_grantable"));
-        add(name, columns, (context, rows) -> {
-            Set<String> users = new HashSet<>(Set.of(context.session().user()));
-            if (includesPublic) {
-                users.add(TableInfo.Grant.PUBLIC);
-            }
-            for (SchemaObject table : objects(context, SchemaObject.class)) {
-                for (TableInfo.Grant grant : grants(catalog(context), table)) {
-                    if (authorizer(context).isAdministrator()
-                            || users.contains(grant.grantor())
-                            || users.contains(grant.grantee())) {
-                        rows.add(row(
-                                grant.grantor(),
-                                grant.grantee(),
-                                database(context),
-                                table.name().schema(),
-                                table.name().name(),
-                                grant.privilege(),
-                                yesNo(grant.grantable())));
-                    }
-                }
-            }
-        });
+    private static Stream<Privileged> listPrivileges(ViewBuilder.Scan scan, boolean includesPublic) {
+        String user = scan.context().session().user();
+        List<String> users = includesPublic ? List.of(user, TableInfo.Grant.PUBLIC) : List.of(user);
+        boolean all = scan.services().authorizer().isAdministrator();
+        return scan.visible(SchemaObject.class)
+                .flatMap(table -> grants(scan.catalog(), table).stream()
+                        .filter(grant -> all || users.contains(grant.grantor()) || users.contains(grant.grantee()))
+                        .map(grant -> new Privileged(table, grant)));
     }
 
     /** Returns the privileges on a table or view, without MAINTAIN, which PostgreSQL's views also omit. */
@@ -253,7 +176,7 @@ public final class InformationSchema {
         AccessControl access = catalog.access();
         Acl acl = access.acl(ObjectAddress.of(object));
         return acl.entries().stream()
-                .filter(entry -> object.kind() != ObjectKind.SEQUENCE && entry.privilege() != Privilege.MAINTAIN)
+                .filter(entry -> object.kind().hasRows() && entry.privilege() != Privilege.MAINTAIN)
                 .map(entry -> new TableInfo.Grant(
                         access.nameOf(entry.grantor()),
                         entry.grantee() == UserDef.PUBLIC_ID ? TableInfo.Grant.PUBLIC : access.nameOf(entry.grantee()),
@@ -262,148 +185,127 @@ public final class InformationSchema {
                 .toList();
     }
 
-    private void addSequencesView() {
-        List<Column> columns = List.of(
-                text("sequence_catalog"),
-                text("sequence_schema"),
-                text("sequence_name"),
-                text("data_type"),
-                text("start_value"),
-                text("increment"),
-                text("maximum_value"),
-                text("minimum_value"),
-                text("cycle_option"));
-        add("sequences", columns, (context, rows) -> {
-            for (SequenceDef sequence : objects(context, SequenceDef.class)) {
-                if (!sequence.isIdentityIn(catalog(context))) {
-                    rows.add(withOptions(
-                            sequence,
-                            database(context),
-                            sequence.name().schema(),
-                            sequence.name().name(),
-                            sequence.options().type().toString()));
-                }
-            }
+    private static ViewBuilder<?> sequences() {
+        return view("sequences", scan -> scan.visible(SequenceDef.class).filter(s -> !s.isIdentityIn(scan.catalog())))
+                .name("sequence", SequenceDef::name)
+                .text("data_type", s -> s.options().type().toString())
+                .text("start_value", s -> Long.toString(s.options().start()))
+                .text("increment", s -> Long.toString(s.options().increment()))
+                .text("maximum_value", s -> Long.toString(s.options().max()))
+                .text("minimum_value", s -> Long.toString(s.options().min()))
+                .yesNo("cycle_option", s -> s.options().cycle());
+    }
+
+    private static ViewBuilder<?> columns() {
+        ViewBuilder<TableColumn> view = view("columns", InformationSchema::listColumns)
+                .name("table", c -> c.table.name())
+                .text("column_name", c -> c.column.name())
+                .column("ordinal_position int4", c -> c.table.columnNumber(c.ordinal))
+                .text("column_default", c -> c.column.displayedDefault())
+                .yesNo("is_nullable", c -> c.column.isReportedNullable());
+        addDataType(view, "varchar", TableColumn::column).name("domain", c -> {
+            DomainDef domain = c.column.scalarDomain();
+            return domain == null ? null : domain.name();
+        });
+        return addUnderlyingType(view, TableColumn::column)
+                .text("is_generated", c -> c.column.isGenerated() ? "ALWAYS" : "NEVER")
+                .text("generation_expression", c -> c.column.isGenerated() ? c.column.defaultSql() : null)
+                .yesNo("is_identity", c -> c.column.isIdentity())
+                .text("identity_generation", c -> switch (c.column.generation()) {
+                    case IDENTITY_ALWAYS -> "ALWAYS";
+                    case IDENTITY_BY_DEFAULT -> "BY DEFAULT";
+                    default -> null;
+                })
+                .text("identity_start", identity(SequenceOptions::start))
+                .text("identity_increment", identity(SequenceOptions::increment))
+                .text("identity_maximum", identity(SequenceOptions::max))
+                .text("identity_minimum", identity(SequenceOptions::min))
+                .yesNo(
+                        "identity_cycle",
+                        c -> c.sequence != null && c.sequence.options().cycle());
+    }
+
+    private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
+        return scan.visible(SchemaObject.class).flatMap(table -> {
+            List<ColumnDef> columns = table.declaredColumns();
+            return IntStream.range(0, columns.size()).mapToObj(i -> {
+                ColumnDef column = columns.get(i);
+                return new TableColumn(
+                        table, i, column, column.isIdentity() ? scan.catalog().sequenceOf(table, column.name()) : null);
+            });
         });
     }
 
-    /** Creates a row that ends with a sequence's start, increment, maximum, minimum and cycle option. */
-    private static @Nullable Object[] withOptions(@Nullable SequenceDef sequence, @Nullable Object... values) {
-        @Nullable Object[] row = Arrays.copyOf(values, values.length + 5);
-        if (sequence != null) {
-            SequenceOptions options = sequence.options();
-            int column = values.length;
-            for (long value : List.of(options.start(), options.increment(), options.max(), options.min())) {
-                row[column++] = Long.toString(value);
-            }
-        }
-        row[row.length - 1] = yesNo(sequence != null && sequence.options().cycle());
-        return row;
+    private static ViewBuilder.Property<TableColumn> identity(ToLongFunction<SequenceOptions> option) {
+        return c -> c.sequence == null ? null : Long.toString(option.applyAsLong(c.sequence.options()));
     }
 
-    private static List<Column> columnsOfColumnsView() {
-        return List.of(
-                text("table_catalog"),
-                text("table_schema"),
-                text("table_name"),
-                text("column_name"),
-                number("ordinal_position"),
-                text("column_default"),
-                text("is_nullable"),
-                text("data_type"),
-                number("character_maximum_length"),
-                number("numeric_precision"),
-                number("numeric_precision_radix"),
-                number("numeric_scale"),
-                number("datetime_precision"),
-                text("domain_catalog"),
-                text("domain_schema"),
-                text("domain_name"),
-                text("udt_schema"),
-                text("udt_name"),
-                text("is_generated"),
-                text("generation_expression"),
-                text("is_identity"),
-                text("identity_generation"),
-                text("identity_start"),
-                text("identity_increment"),
-                text("identity_maximum"),
-                text("identity_minimum"),
-                text("identity_cycle"));
+    /** Adds the name of a data type, in a column of type {@code nameType}, and its modifiers. */
+    static <T> ViewBuilder<T> addDataType(ViewBuilder<T> view, String nameType, Function<T, ColumnDef> column) {
+        Function<T, SqlType> type = column.andThen(ColumnDef::type);
+        return view.column("data_type " + nameType, item -> {
+                    DomainDef.Use underlying = underlyingDomain(column.apply(item));
+                    return underlying != null && !underlying.array()
+                            ? "USER-DEFINED"
+                            : type.apply(item).kind().sqlName();
+                })
+                .column(
+                        "character_maximum_length int4",
+                        optional(type, t -> t.kind().isCharacter() ? precision(t) : null))
+                .column("numeric_precision int4", optional(type, InformationSchema::numericPrecision))
+                .column("numeric_precision_radix int4", optional(type, InformationSchema::radix))
+                .column(
+                        "numeric_scale int4",
+                        optional(
+                                type,
+                                t -> t.kind().isInteger() || (t.kind() == TypeKind.DECIMAL && precision(t) != null)
+                                        ? t.scale()
+                                        : null))
+                .column("datetime_precision int4", optional(type, InformationSchema::datetimePrecision));
     }
 
-    /** Returns a property of the first column of a table, by its name in the view {@code columns}. */
-    static @Nullable Object describeColumn(ExecutionContext context, TableDef table, String property) {
-        return columnRow(context, table, 0)[
-                columnsOfColumnsView().stream().map(Column::name).toList().indexOf(property)];
+    static <T> ViewBuilder<T> addUnderlyingType(ViewBuilder<T> view, Function<T, ColumnDef> column) {
+        Function<T, ObjectName> name = column.andThen(InformationSchema::underlyingType);
+        return view.text("udt_schema", optional(name, ObjectName::schema))
+                .text("udt_name", optional(name, ObjectName::name));
     }
 
-    private void addColumnsView() {
-        add("columns", columnsOfColumnsView(), (context, rows) -> {
-            for (SchemaObject table : objects(context, SchemaObject.class)) {
-                for (int i = 0; i < table.columns().size(); i++) {
-                    rows.add(columnRow(context, table, i));
-                }
-            }
-        });
-    }
-
-    private static @Nullable Object[] columnRow(ExecutionContext context, SchemaObject table, int ordinal) {
-        ColumnDef column = table.declaredColumns().get(ordinal);
-        SqlType type = column.type();
-        TypeKind kind = type.kind();
-
-        boolean decimal = kind == TypeKind.DECIMAL;
-        Long precision = type.precision() == SqlType.UNSPECIFIED || type.equals(SqlType.NAME)
-                ? null
-                : Long.valueOf(type.precision());
+    /** The underlying type is the immediate base of a domain, which may be another domain. */
+    private static DomainDef.@Nullable Use underlyingDomain(ColumnDef column) {
         DomainDef domain = column.scalarDomain();
-        // The underlying type is the immediate base of a domain, which may be another domain.
-        DomainDef.Use underlying =
-                domain == null ? column.domain() : domain.value().domain();
-        String identity = column.generation() == ColumnDef.Generation.IDENTITY_ALWAYS ? "ALWAYS" : "BY DEFAULT";
-        return withOptions(
-                column.isIdentity() ? catalog(context).sequenceOf(table, column.name()) : null,
-                database(context),
-                table.name().schema(),
-                table.name().name(),
-                column.name(),
-                (long) table.columnNumber(ordinal),
-                column.displayedDefault(),
-                yesNo(column.isReportedNullable()),
-                underlying != null && !underlying.array() ? "USER-DEFINED" : kind.sqlName(),
-                kind.isCharacter() ? precision : null,
-                decimal ? precision : binaryPrecision(kind),
-                kind.isNumeric() ? Long.valueOf(decimal ? 10 : 2) : null,
-                kind.isInteger() || (decimal && precision != null) ? Long.valueOf(type.scale()) : null,
-                datetimePrecision(type),
-                domain == null ? null : database(context),
-                domain == null ? null : domain.name().schema(),
-                domain == null ? null : domain.name().name(),
-                underlying != null
-                        ? underlying.definition().name().schema()
-                        : type.baseType().kind() == TypeKind.ENUM
-                                ? type.baseType().enumDef().schema()
-                                : Catalog.PG_CATALOG,
-                underlying == null
-                        ? type.shortName()
-                        : (underlying.array() ? "_" : "")
-                                + underlying.definition().name().name(),
-                column.isGenerated() ? "ALWAYS" : "NEVER",
-                column.isGenerated() ? column.defaultSql() : null,
-                yesNo(column.isIdentity()),
-                column.isIdentity() ? identity : null);
+        return domain == null ? column.domain() : domain.value().domain();
     }
 
-    private static @Nullable Long binaryPrecision(TypeKind kind) {
-        return switch (kind) {
-            case SMALLINT -> 16L;
-            case INTEGER -> 32L;
-            case BIGINT -> 64L;
-            case REAL -> 24L;
-            case DOUBLE_PRECISION -> 53L;
+    private static ObjectName underlyingType(ColumnDef column) {
+        DomainDef.Use domain = underlyingDomain(column);
+        if (domain != null) {
+            ObjectName name = domain.definition().name();
+            return new ObjectName(name.schema(), (domain.array() ? "_" : "") + name.name());
+        }
+        SqlType base = column.type().baseType();
+        return new ObjectName(
+                base.kind() == TypeKind.ENUM ? base.enumDef().schema() : Catalog.PG_CATALOG,
+                column.type().shortName());
+    }
+
+    private static @Nullable Integer precision(SqlType type) {
+        return type.precision() == SqlType.UNSPECIFIED || type.equals(SqlType.NAME) ? null : type.precision();
+    }
+
+    private static @Nullable Integer numericPrecision(SqlType type) {
+        return switch (type.kind()) {
+            case SMALLINT -> 16;
+            case INTEGER -> 32;
+            case BIGINT -> 64;
+            case REAL -> 24;
+            case DOUBLE_PRECISION -> 53;
+            case DECIMAL -> precision(type);
             default -> null;
         };
+    }
+
+    private static @Nullable Integer radix(SqlType type) {
+        return type.kind().isNumeric() ? Integer.valueOf(type.kind() == TypeKind.DECIMAL ? 10 : 2) : null;
     }
 
     private static @Nullable Long datetimePrecision(SqlType type) {
@@ -413,177 +315,56 @@ public final class InformationSchema {
         return type.kind() == TypeKind.DATE ? Long.valueOf(0) : null;
     }
 
-    private void addIndexesView() {
-        List<Column> columns = List.of(
-                text("table_catalog"),
-                text("table_schema"),
-                text("table_name"),
-                text("index_name"),
-                text("is_unique"),
-                text("is_primary"),
-                text("state"),
-                text("nulls_distinct"),
-                text("filter_condition"));
-        add("indexes", columns, (context, rows) -> {
-            for (TableDef table : objects(context, TableDef.class)) {
-                if (table.hasPrimaryKey()) {
-                    rows.add(indexRow(
-                            context, table, table.primaryKeyName(), new IndexShape(List.of(), true), true, "ACTIVE"));
-                }
-                for (IndexDef index : visibleIndexes(table)) {
-                    rows.add(indexRow(
-                            context,
-                            table,
-                            index.name(),
-                            index.shape(),
-                            false,
-                            index.state().name()));
-                }
-            }
+    private static ViewBuilder<?> indexes() {
+        return view("indexes", InformationSchema::listIndexes)
+                .name("table", index -> index.table.name())
+                .text("index_name", Index::name)
+                .yesNo("is_unique", index -> index.shape.unique())
+                .yesNo("is_primary", Index::primary)
+                .text("state", index -> index.state.name())
+                .text(
+                        "nulls_distinct",
+                        index -> !index.shape.unique() ? null : index.shape.nullsDistinct() ? "YES" : "NO")
+                .text("filter_condition", index -> index.shape.predicate());
+    }
+
+    /** Returns the primary keys and the indexes, excluding the unnamed replacements that REINDEX ONLINE is building. */
+    private static Stream<Index> listIndexes(ViewBuilder.Scan scan) {
+        return scan.visible(TableDef.class).flatMap(table -> {
+            List<IndexColumn> key = table.primaryKey().stream()
+                    .map(ordinal -> new IndexColumn(ordinal, false, false))
+                    .toList();
+            return Stream.concat(
+                    key.isEmpty()
+                            ? Stream.empty()
+                            : Stream.of(new Index(
+                                    table, table.primaryKeyName(), new IndexShape(key, true), true, IndexState.ACTIVE)),
+                    table.indexes().stream()
+                            .filter(index -> !index.isReplacement())
+                            .map(index -> new Index(table, index.name(), index.shape(), false, index.state())));
         });
     }
 
-    /** Returns a table's indexes, excluding the unnamed replacements that REINDEX ONLINE is building. */
-    private static List<IndexDef> visibleIndexes(TableDef table) {
-        return table.indexes().stream().filter(index -> !index.isReplacement()).toList();
+    private static ViewBuilder<?> indexColumns() {
+        return view("index_columns", scan -> listIndexes(scan).flatMap(InformationSchema::listParts))
+                .name("table", p -> p.index.table.name())
+                .text("index_name", p -> p.index.name)
+                .text(
+                        "column_name",
+                        p -> p.ordinal == IndexColumn.EXPRESSION
+                                ? null
+                                : p.index.table.columns().get(p.ordinal).name())
+                .column("ordinal_position int4", IndexPart::position)
+                .text("ordering", optional(IndexPart::part, part -> part.descending() ? "DESC" : "ASC"))
+                .text("null_ordering", optional(IndexPart::part, part -> part.nullsFirst() ? "FIRST" : "LAST"))
+                .text("expression", optional(IndexPart::part, IndexColumn::expression))
+                .yesNo("is_included", p -> p.part == null);
     }
 
-    private static @Nullable Object[] indexRow(
-            ExecutionContext context, TableDef table, String name, IndexShape shape, boolean primary, String state) {
-        return row(
-                database(context),
-                table.name().schema(),
-                table.name().name(),
-                name,
-                yesNo(shape.unique()),
-                yesNo(primary),
-                state,
-                shape.unique() ? yesNo(shape.nullsDistinct()) : null,
-                shape.predicate());
-    }
-
-    private void addIndexColumnsView() {
-        List<Column> columns = List.of(
-                text("table_catalog"),
-                text("table_schema"),
-                text("table_name"),
-                text("index_name"),
-                text("column_name"),
-                number("ordinal_position"),
-                text("ordering"),
-                text("null_ordering"),
-                text("expression"),
-                text("is_included"));
-        add("index_columns", columns, (context, rows) -> {
-            for (TableDef table : objects(context, TableDef.class)) {
-                List<IndexColumn> key = table.primaryKey().stream()
-                        .map(ordinal -> new IndexColumn(ordinal, false, false))
-                        .toList();
-                addIndexColumnRows(context, table, table.primaryKeyName(), new IndexShape(key, true), rows);
-                visibleIndexes(table)
-                        .forEach(index -> addIndexColumnRows(context, table, index.name(), index.shape(), rows));
-            }
-        });
-    }
-
-    private static void addIndexColumnRows(
-            ExecutionContext context, TableDef table, String index, IndexShape shape, List<@Nullable Object[]> rows) {
-        long position = 0;
-        for (IndexColumn column : shape.columns()) {
-            rows.add(indexColumnRow(
-                    context,
-                    table,
-                    index,
-                    column.isExpression()
-                            ? null
-                            : table.columns().get(column.ordinal()).name(),
-                    ++position,
-                    column));
-        }
-        for (int ordinal : shape.included()) {
-            rows.add(indexColumnRow(
-                    context, table, index, table.columns().get(ordinal).name(), ++position, null));
-        }
-    }
-
-    /** Creates a row of {@code index_columns}. For an included column, {@code part} is null. */
-    private static @Nullable Object[] indexColumnRow(
-            ExecutionContext context,
-            TableDef table,
-            String index,
-            @Nullable String name,
-            long position,
-            @Nullable IndexColumn part) {
-        return row(
-                database(context),
-                table.name().schema(),
-                table.name().name(),
-                index,
-                name,
-                position,
-                part == null ? null : part.descending() ? "DESC" : "ASC",
-                part == null ? null : part.nullsFirst() ? "FIRST" : "LAST",
-                part == null ? null : part.expression(),
-                yesNo(part == null));
-    }
-
-    private void addDatabaseView(@Nullable Database database) {
-        List<Column> columns = List.of(
-                text("name"),
-                text("directory"),
-                bigint("tip_csn"),
-                bigint("confirmed_csn"),
-                bigint("prepared_commits"),
-                new Column("retention", SqlType.INTERVAL),
-                bigint("history_versions"),
-                bigint("history_oldest_csn"),
-                new Column("history_oldest_time", SqlType.TIMESTAMP_TZ),
-                bigint("history_bytes"),
-                bigint("transaction_bytes"),
-                bigint("memory_limit_bytes"),
-                bigint("journal_bytes"),
-                bigint("journal_records"),
-                bigint("journal_forces"),
-                text("checkpoint_error"),
-                bigint("backup_bytes_done"),
-                bigint("backup_bytes_total"),
-                bigint("archived_csn"),
-                bigint("archive_pending_bytes"),
-                text("archive_error"));
-        add("tarn_database", columns, (context, rows) -> {
-            if (database != null) {
-                rows.add(statusRow(database.status(), database.backups()));
-            }
-        });
-    }
-
-    private static @Nullable Object[] statusRow(DatabaseStatus status, Backups backups) {
-        Archiver archiver = backups.archiver();
-        TarnException archiveError = archiver == null ? null : archiver.lastError();
-        HistoryStatus history = status.history();
-        TarnException checkpointError = status.checkpointError();
-        boolean empty = history.versions() == 0;
-        return row(
-                status.name(),
-                status.directory() == null ? null : status.directory().toString(),
-                status.tipCsn(),
-                status.confirmedCsn(),
-                (long) status.prepared(),
-                Interval.ofMicros(history.retentionMicros()),
-                (long) history.versions(),
-                empty ? null : history.oldestCsn(),
-                empty ? null : history.oldestMicros(),
-                history.bytes(),
-                status.transactionBytes(),
-                status.memoryLimitBytes(),
-                status.journalBytes(),
-                status.journal().records(),
-                status.journal().forces(),
-                checkpointError == null ? null : checkpointError.primaryMessage(),
-                backups.doneBytes(),
-                backups.totalBytes(),
-                archiver == null ? null : archiver.archivedCsn(),
-                archiver == null ? 0L : archiver.pendingBytes(),
-                archiveError == null ? null : archiveError.primaryMessage());
+    private static Stream<IndexPart> listParts(Index index) {
+        List<IndexPart> parts = new ArrayList<>();
+        index.shape.columns().forEach(part -> parts.add(new IndexPart(index, parts.size() + 1, part.ordinal(), part)));
+        index.shape.included().forEach(ordinal -> parts.add(new IndexPart(index, parts.size() + 1, ordinal, null)));
+        return parts.stream();
     }
 }

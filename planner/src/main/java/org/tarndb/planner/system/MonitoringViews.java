@@ -1,22 +1,18 @@
 package org.tarndb.planner.system;
 
-import static org.tarndb.planner.system.InformationSchema.bigint;
-import static org.tarndb.planner.system.InformationSchema.row;
-import static org.tarndb.planner.system.InformationSchema.text;
-import static org.tarndb.planner.system.InformationSchema.yesNo;
-import static org.tarndb.storage.type.SqlType.TIMESTAMP_TZ;
+import static org.tarndb.planner.system.ViewBuilder.optional;
+import static org.tarndb.planner.system.ViewBuilder.view;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.algebra.VirtualTable;
-import org.tarndb.planner.algebra.VirtualTable.Column;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -26,15 +22,18 @@ import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.store.StoreStatus;
-import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.DatabaseStatus;
 import org.tarndb.txn.LockStatus;
 import org.tarndb.txn.TransactionInfo;
+import org.tarndb.txn.backup.Archiver;
+import org.tarndb.txn.backup.Backups;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.cluster.NodeStatus;
 import org.tarndb.txn.commit.LimboEntry;
-import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.history.HistoryStatus;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.NodeProgress;
 import org.tarndb.txn.lock.LockOwner;
@@ -51,6 +50,31 @@ import org.tarndb.txn.status.TransactionId;
 final class MonitoringViews {
     private static final long NANOS_PER_MICRO = 1000;
 
+    /** A running transaction, or a prepared one, which has no isolation level, statement or read snapshot. */
+    private record ListedTransaction(
+            TransactionId id,
+            String state,
+            long ageNanos,
+            long rows,
+            @Nullable TransactionInfo running,
+            @Nullable String waitsFor) {}
+
+    private record Node(
+            NodeStatus status,
+            List<NodeStatus> all,
+            @Nullable UUID clusterId) {}
+
+    private record Store(NamedStore named, StoreStatus status, TableEngine engine) {}
+
+    private record JobNode(JobStatus job, NodeProgress progress) {}
+
+    private record Publication(PublicationStatus status, PublicationDef definition, Catalog catalog) {}
+
+    private record Overview(
+            DatabaseStatus status,
+            Backups backups,
+            @Nullable Archiver archiver) {}
+
     private final @Nullable Database database;
 
     /**
@@ -62,7 +86,7 @@ final class MonitoringViews {
         this.database = database;
     }
 
-    List<VirtualTable> all() {
+    List<ViewBuilder<?>> all() {
         return List.of(
                 jobs(),
                 jobNodes(),
@@ -73,407 +97,220 @@ final class MonitoringViews {
                 metrics(),
                 storage(),
                 limbo(),
-                cluster());
+                cluster(),
+                database(),
+                ActivityView.create(database));
     }
 
-    private VirtualTable transactions() {
-        List<Column> columns = List.of(
-                text("transaction_id"),
-                text("state"),
-                text("isolation"),
-                text("is_read_only"),
-                bigint("age_micros"),
-                text("statement"),
-                bigint("changed_rows"),
-                bigint("snapshot_csn"),
-                text("waits_for"));
-        return new VirtualTable("tarn_transactions", columns, context -> {
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            if (database != null) {
-                addTransactions(database, rows);
-            }
-            return rows;
-        });
+    private <T> ViewBuilder<T> monitor(String name, Function<Database, Stream<T>> source) {
+        return view(name, scan -> Stream.ofNullable(database).flatMap(source));
     }
 
-    private static void addTransactions(Database database, List<@Nullable Object[]> rows) {
+    private ViewBuilder<?> transactions() {
+        return monitor("tarn_transactions", MonitoringViews::listTransactions)
+                .text("transaction_id", t -> t.id.toString())
+                .text("state", ListedTransaction::state)
+                .text("isolation", optional(ListedTransaction::running, info -> displayName(info.isolation())))
+                .yesNo("is_read_only", t -> t.running != null && t.running.readOnly())
+                .bigint("age_micros", t -> t.ageNanos / NANOS_PER_MICRO)
+                .text("statement", optional(ListedTransaction::running, info -> nullIfEmpty(info.statement())))
+                .bigint("changed_rows", ListedTransaction::rows)
+                .bigint("snapshot_csn", optional(ListedTransaction::running, TransactionInfo::snapshotCsn))
+                .text("waits_for", ListedTransaction::waitsFor);
+    }
+
+    private static Stream<ListedTransaction> listTransactions(Database database) {
         Map<LockOwner, String> waits = new HashMap<>();
         for (LockStatus lock : database.lockStatuses()) {
             if (!lock.granted()) {
                 waits.put(lock.owner().group(), names(lock.waitsFor()));
             }
         }
+        List<ListedTransaction> all = new ArrayList<>();
         for (TransactionInfo info : database.transactions()) {
-            Long awaitedCsn = info.awaitedCsn();
-            rows.add(row(
-                    info.id().toString(),
-                    displayName(info.state()),
-                    displayName(info.isolation()),
-                    yesNo(info.readOnly()),
-                    info.ageNanos() / NANOS_PER_MICRO,
-                    info.statement().isEmpty() ? null : info.statement(),
-                    info.changedRows(),
-                    info.snapshotCsn(),
-                    awaitedCsn != null
-                            ? "CSN " + awaitedCsn
-                            : waits.get(info.owner().group())));
+            String waitsFor = info.awaitedCsn() != null
+                    ? "CSN " + info.awaitedCsn()
+                    : waits.get(info.owner().group());
+            all.add(new ListedTransaction(
+                    info.id(), displayName(info.state()), info.ageNanos(), info.changedRows(), info, waitsFor));
         }
-        for (LimboEntry prepared : database.limbo()) {
-            if (prepared.transaction() != null) {
-                rows.add(row(
-                        prepared.transaction().toString(),
+        for (LimboEntry entry : database.limbo()) {
+            if (entry.transaction() != null) {
+                all.add(new ListedTransaction(
+                        entry.transaction(),
                         "PREPARED",
+                        entry.ageNanos(),
+                        entry.rows(),
                         null,
-                        yesNo(false),
-                        prepared.ageNanos() / NANOS_PER_MICRO,
-                        null,
-                        prepared.rows(),
-                        null,
-                        displayName(prepared.waitReason())));
+                        displayName(entry.waitReason())));
             }
         }
+        return all.stream();
     }
 
-    private VirtualTable locks() {
-        List<Column> columns = List.of(
-                text("object"),
-                text("kind"),
-                text("mode"),
-                text("is_granted"),
-                text("owner_id"),
-                text("owner"),
-                text("waits_for"));
-        return new VirtualTable("tarn_locks", columns, context -> {
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            if (database != null) {
-                for (LockStatus lock : database.lockStatuses()) {
-                    rows.add(row(
-                            lock.object(),
-                            displayName(lock.kind()),
-                            displayName(lock.mode()),
-                            yesNo(lock.granted()),
-                            lock.owner().name(),
-                            lock.owner().describe(),
-                            lock.granted() ? null : names(lock.waitsFor())));
-                }
-            }
-            return rows;
-        });
+    private ViewBuilder<?> locks() {
+        return monitor("tarn_locks", db -> db.lockStatuses().stream())
+                .text("object", LockStatus::object)
+                .text("kind", lock -> displayName(lock.kind()))
+                .text("mode", lock -> displayName(lock.mode()))
+                .yesNo("is_granted", LockStatus::granted)
+                .text("owner_id", lock -> lock.owner().name())
+                .text("owner", lock -> lock.owner().describe())
+                .text("waits_for", lock -> lock.granted() ? null : names(lock.waitsFor()));
     }
 
-    private VirtualTable metrics() {
-        List<Column> columns = List.of(text("name"), text("kind"), bigint("value"), text("unit"), text("description"));
-        return new VirtualTable("tarn_metrics", columns, context -> {
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            if (database != null) {
-                for (Metrics.Metric metric : database.metrics().all()) {
-                    rows.add(row(
-                            metric.name(),
-                            metric.kind().name(),
-                            metric.value().getAsLong(),
-                            metric.unit(),
-                            metric.description()));
-                }
-            }
-            return rows;
-        });
+    private ViewBuilder<?> metrics() {
+        return monitor("tarn_metrics", db -> db.metrics().all().stream())
+                .text("name", Metrics.Metric::name)
+                .text("kind", metric -> metric.kind().name())
+                .bigint("value", metric -> metric.value().getAsLong())
+                .text("unit", Metrics.Metric::unit)
+                .text("description", Metrics.Metric::description);
     }
 
-    private VirtualTable cluster() {
-        List<Column> columns = List.of(
-                text("node"),
-                text("address"),
-                text("client_address"),
-                text("is_local"),
-                text("role"),
-                bigint("term"),
-                bigint("applied_index"),
-                bigint("csn"),
-                bigint("lag_entries"),
-                text("error"),
-                text("cluster_id"));
-        return new VirtualTable(
-                "tarn_cluster",
-                columns,
-                context -> database != null && database.isReplicated() ? clusterRows(database.cluster()) : List.of());
+    private ViewBuilder<?> cluster() {
+        return monitor("tarn_cluster", db -> db.isReplicated() ? listNodes(db.cluster()) : Stream.<Node>empty())
+                .text("node", n -> n.status.name())
+                .text("address", n -> n.status.address())
+                .text("client_address", n -> nullIfEmpty(n.status.clientAddress()))
+                .yesNo("is_local", n -> n.status == n.all.get(0))
+                .text("role", n -> displayName(n.status.role()))
+                .bigint("term", n -> nullIfNegative(n.status.term()))
+                .bigint("applied_index", n -> nullIfNegative(n.status.appliedIndex()))
+                .bigint("csn", n -> nullIfNegative(n.status.csn()))
+                .bigint("lag_entries", n -> n.status.appliedIndex() < 0 ? null : n.status.lagEntries(n.all))
+                .text("error", n -> nullIfEmpty(n.status.error()))
+                .text("cluster_id", optional(Node::clusterId, UUID::toString));
     }
 
-    private static List<@Nullable Object[]> clusterRows(Cluster cluster) {
-        List<@Nullable Object[]> rows = new ArrayList<>();
+    private static Stream<Node> listNodes(Cluster cluster) {
         List<NodeStatus> nodes = cluster.nodes();
         UUID id = cluster.id();
-        for (NodeStatus node : nodes) {
-            rows.add(row(
-                    node.name(),
-                    node.address(),
-                    node.clientAddress().isEmpty() ? null : node.clientAddress(),
-                    yesNo(rows.isEmpty()),
-                    displayName(node.role()),
-                    node.term() < 0 ? null : node.term(),
-                    node.appliedIndex() < 0 ? null : node.appliedIndex(),
-                    node.csn() < 0 ? null : node.csn(),
-                    node.appliedIndex() < 0 ? null : node.lagEntries(nodes),
-                    node.error().isEmpty() ? null : node.error(),
-                    id == null ? null : id.toString()));
-        }
-        return rows;
+        return nodes.stream().map(node -> new Node(node, nodes, id));
     }
 
-    private VirtualTable storage() {
-        List<Column> columns = List.of(
-                text("table_schema"),
-                text("table_name"),
-                text("index_name"),
-                text("engine"),
-                bigint("entries"),
-                bigint("memory_bytes"),
-                bigint("disk_bytes"),
-                bigint("layers"),
-                bigint("runs"),
-                bigint("damaged_runs"),
-                bigint("tombstones"),
-                bigint("compaction_debt_bytes"));
-        return new VirtualTable("tarn_storage", columns, context -> {
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            if (database != null) {
-                for (NamedStore named : NamedStore.allOf(database.confirmedVersion())) {
-                    if (!named.isWrittenKeys()) {
-                        rows.add(storageRow(named, database.stores().engineOf(named.table())));
-                    }
-                }
-            }
-            return rows;
-        });
+    private ViewBuilder<?> storage() {
+        return monitor("tarn_storage", MonitoringViews::listStores)
+                .text("table_schema", s -> s.named.table().name().schema())
+                .text("table_name", s -> s.named.table().name().name())
+                .text(
+                        "index_name",
+                        optional(
+                                s -> s.named.index(),
+                                (IndexEntries index) -> index.index().name()))
+                .text("engine", s -> s.engine.sqlName())
+                .bigint("entries", s -> s.named.store().size())
+                .bigint("memory_bytes", s -> s.status.heapBytes())
+                .bigint("disk_bytes", s -> s.status.diskBytes())
+                .bigint("layers", s -> s.status.layers())
+                .bigint("runs", s -> s.status.runs())
+                .bigint("damaged_runs", s -> s.status.damagedRuns())
+                .bigint("tombstones", s -> s.status.tombstones())
+                .bigint("compaction_debt_bytes", s -> s.status.compactionDebtBytes());
     }
 
-    private static @Nullable Object[] storageRow(NamedStore named, TableEngine engine) {
-        StoreStatus status = StoreStatus.of(named.store());
-        IndexEntries index = named.index();
-        return new @Nullable Object[] {
-            named.table().name().schema(),
-            named.table().name().name(),
-            index == null ? null : index.index().name(),
-            engine.sqlName(),
-            named.store().size(),
-            status.heapBytes(),
-            status.diskBytes(),
-            (long) status.layers(),
-            (long) status.runs(),
-            (long) status.damagedRuns(),
-            status.tombstones(),
-            status.compactionDebtBytes()
-        };
+    private static Stream<Store> listStores(Database database) {
+        return NamedStore.allOf(database.confirmedVersion()).stream()
+                .filter(named -> !named.isWrittenKeys())
+                .map(named -> new Store(
+                        named, StoreStatus.of(named.store()), database.stores().engineOf(named.table())));
     }
 
-    private VirtualTable limbo() {
-        List<Column> columns = List.of(
-                bigint("csn"),
-                text("transaction_id"),
-                text("kind"),
-                bigint("age_micros"),
-                bigint("changed_rows"),
-                text("waits_for"));
-        return new VirtualTable("tarn_limbo", columns, context -> {
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            if (database != null) {
-                for (LimboEntry entry : database.limbo()) {
-                    TransactionId transaction = entry.transaction();
-                    rows.add(row(
-                            entry.csn(),
-                            transaction == null ? null : transaction.toString(),
-                            transaction != null ? "TRANSACTION" : entry.local() ? "LOCAL" : "INDEX",
-                            entry.ageNanos() / NANOS_PER_MICRO,
-                            entry.rows(),
-                            displayName(entry.waitReason())));
-                }
-            }
-            return rows;
-        });
-    }
-
-    private static String names(List<LockOwner> owners) {
-        return owners.stream().map(LockOwner::name).distinct().collect(Collectors.joining(", "));
-    }
-
-    private static String displayName(Enum<?> value) {
-        return value.name().replace('_', ' ');
+    private ViewBuilder<?> limbo() {
+        return monitor("tarn_limbo", db -> db.limbo().stream())
+                .bigint("csn", LimboEntry::csn)
+                .text("transaction_id", optional(LimboEntry::transaction, TransactionId::toString))
+                .text("kind", entry -> entry.transaction() != null ? "TRANSACTION" : entry.local() ? "LOCAL" : "INDEX")
+                .bigint("age_micros", entry -> entry.ageNanos() / NANOS_PER_MICRO)
+                .bigint("changed_rows", LimboEntry::rows)
+                .text("waits_for", entry -> displayName(entry.waitReason()));
     }
 
     /** Creates the view of running and recently finished jobs. */
-    private VirtualTable jobs() {
-        List<Column> columns = List.of(
-                bigint("id"),
-                text("table_schema"),
-                text("table_name"),
-                text("name"),
-                text("kind"),
-                text("is_unique"),
-                text("phase"),
-                bigint("rows_done"),
-                bigint("rows_total"),
-                bigint("rows_per_second"),
-                bigint("max_rows_per_second"),
-                bigint("memory_bytes"),
-                timestamp("started"),
-                timestamp("estimated_end"),
-                timestamp("ended"),
-                text("wait_reason"),
-                text("waits_for"),
-                bigint("restarts"),
-                bigint("spilled_bytes"),
-                bigint("catch_up_rounds"),
-                bigint("latch_share_percent"),
-                bigint("latch_holds"),
-                bigint("latch_p99_micros"),
-                bigint("longest_latch_micros"),
-                bigint("error_code"),
-                text("sql_state"),
-                text("error"));
-        return new VirtualTable("tarn_jobs", columns, context -> {
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            if (database != null) {
-                database.jobs().statuses().stream()
-                        .filter(status ->
-                                InformationSchema.authorizer(context).owns(ObjectAddress.table(status.tableId())))
-                        .forEach(status -> rows.add(jobRow(status)));
-            }
-            return rows;
-        });
+    private ViewBuilder<?> jobs() {
+        return view("tarn_jobs", this::listJobs)
+                .bigint("id", JobStatus::indexId)
+                .text("table_schema", job -> job.table().schema())
+                .text("table_name", job -> job.table().name())
+                .text("name", JobStatus::indexName)
+                .text("kind", job -> displayName(job.kind()))
+                .yesNo("is_unique", JobStatus::unique)
+                .text("phase", job -> displayName(job.phase()))
+                .bigint("rows_done", job -> job.metrics().rowsDone())
+                .bigint("rows_total", job -> job.metrics().rowsTotal())
+                .bigint("rows_per_second", job -> nullIfZero(job.metrics().rowsPerSecond()))
+                .bigint("max_rows_per_second", job -> nullIfZero(job.settings().maxRowsPerSecond()))
+                .bigint("memory_bytes", job -> nullIfZero(job.settings().memoryBytes()))
+                .timestamp("started", job -> job.metrics().started())
+                .timestamp("estimated_end", job -> job.metrics().estimatedEnd())
+                .timestamp("ended", job -> job.metrics().ended())
+                .text("wait_reason", optional(JobStatus::waitReason, MonitoringViews::displayName))
+                .text("waits_for", job -> nullIfEmpty(String.join(", ", job.blockers())))
+                .bigint("restarts", job -> job.metrics().restarts())
+                .bigint("spilled_bytes", job -> job.metrics().spilledBytes())
+                .bigint("catch_up_rounds", job -> job.metrics().rounds())
+                .bigint("latch_share_percent", job -> job.metrics().latchSharePercent())
+                .bigint("latch_holds", job -> job.metrics().latchHolds())
+                .bigint("latch_p99_micros", job -> job.metrics().latchP99Nanos() / NANOS_PER_MICRO)
+                .bigint("longest_latch_micros", job -> job.metrics().longestLatchNanos() / NANOS_PER_MICRO)
+                .error(JobStatus::failure);
+    }
+
+    /** Returns the jobs on the tables that the user owns. */
+    private Stream<JobStatus> listJobs(ViewBuilder.Scan scan) {
+        return Stream.ofNullable(database)
+                .flatMap(db -> db.jobs().statuses().stream())
+                .filter(job -> scan.services().authorizer().owns(ObjectAddress.table(job.tableId())));
     }
 
     /** Creates the view of each node's progress with the jobs that this node knows. */
-    private VirtualTable jobNodes() {
-        List<Column> columns = List.of(
-                bigint("id"),
-                text("name"),
-                text("node"),
-                text("phase"),
-                bigint("rows_done"),
-                bigint("rows_total"),
-                text("is_built"));
-        return new VirtualTable("tarn_job_nodes", columns, context -> {
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            if (database != null) {
-                List<NodeProgress> nodes = database.jobs().nodeProgress();
-                for (JobStatus build : database.jobs().statuses()) {
-                    if (InformationSchema.authorizer(context).owns(ObjectAddress.table(build.tableId()))) {
-                        nodes.stream()
-                                .filter(node -> node.indexId() == build.indexId())
-                                .forEach(node -> rows.add(nodeRow(build, node)));
-                    }
-                }
-            }
-            return rows;
-        });
+    private ViewBuilder<?> jobNodes() {
+        return view("tarn_job_nodes", this::listJobNodes)
+                .bigint("id", n -> n.progress.indexId())
+                .text("name", n -> n.job.indexName())
+                .text("node", n -> nullIfEmpty(n.progress.node()))
+                .text("phase", n -> displayName(n.progress.phase()))
+                .bigint("rows_done", n -> n.progress.rowsDone())
+                .bigint("rows_total", n -> n.progress.rowsTotal())
+                .yesNo("is_built", n -> n.progress.built());
     }
 
-    private static @Nullable Object[] nodeRow(JobStatus build, NodeProgress node) {
-        return row(
-                node.indexId(),
-                build.indexName(),
-                node.node().isEmpty() ? null : node.node(),
-                displayName(node.phase()),
-                node.rowsDone(),
-                node.rowsTotal(),
-                yesNo(node.built()));
-    }
-
-    private static @Nullable Object[] jobRow(JobStatus status) {
-        JobStatus.Metrics progress = status.metrics();
-        JobSettings settings = status.settings();
-        TarnException failure = status.failure();
-        return new @Nullable Object[] {
-            status.indexId(),
-            status.table().schema(),
-            status.table().name(),
-            status.indexName(),
-            displayName(status.kind()),
-            yesNo(status.unique()),
-            displayName(status.phase()),
-            progress.rowsDone(),
-            progress.rowsTotal(),
-            nullIfZero(progress.rowsPerSecond()),
-            nullIfZero(settings.maxRowsPerSecond()),
-            nullIfZero(settings.memoryBytes()),
-            time(progress.started()),
-            time(progress.estimatedEnd()),
-            time(progress.ended()),
-            status.waitReason() == null ? null : displayName(status.waitReason()),
-            status.blockers().isEmpty() ? null : String.join(", ", status.blockers()),
-            (long) progress.restarts(),
-            progress.spilledBytes(),
-            (long) progress.rounds(),
-            (long) progress.latchSharePercent(),
-            progress.latchHolds(),
-            progress.latchP99Nanos() / NANOS_PER_MICRO,
-            progress.longestLatchNanos() / NANOS_PER_MICRO,
-            failure == null ? null : (long) failure.code().number(),
-            failure == null ? null : failure.code().sqlState(),
-            failure == null ? null : failure.getMessage()
-        };
-    }
-
-    private static @Nullable Long nullIfZero(long value) {
-        return value == 0 ? null : value;
+    private Stream<JobNode> listJobNodes(ViewBuilder.Scan scan) {
+        List<NodeProgress> nodes =
+                database == null ? List.of() : database.jobs().nodeProgress();
+        return listJobs(scan)
+                .flatMap(job -> nodes.stream()
+                        .filter(node -> node.indexId() == job.indexId())
+                        .map(node -> new JobNode(job, node)));
     }
 
     /** Creates the view of scheduled publications and their latest results. */
-    private VirtualTable publications() {
-        List<Column> columns = List.of(
-                text("publication_name"),
-                text("tables"),
-                text("location"),
-                bigint("every_millis"),
-                bigint("retain_versions"),
-                bigint("retain_millis"),
-                text("state"),
-                timestamp("due"),
-                timestamp("last_published"),
-                bigint("last_csn"),
-                bigint("last_files"),
-                bigint("last_rows"),
-                bigint("last_bytes"),
-                bigint("failures"),
-                bigint("error_code"),
-                text("sql_state"),
-                text("error"),
-                bigint("warnings"),
-                text("last_warning"));
-        return new VirtualTable("tarn_publications", columns, context -> {
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            if (database != null) {
-                Catalog catalog = database.confirmedVersion().catalog();
-                database.publications().statuses().forEach(status -> rows.add(publicationRow(status, catalog)));
-            }
-            return rows;
-        });
+    private ViewBuilder<?> publications() {
+        Function<Publication, PublicationStatus.@Nullable LastRun> last = p -> p.status.last();
+        return monitor("tarn_publications", MonitoringViews::listPublications)
+                .text("publication_name", p -> p.definition.name())
+                .text("tables", p -> tableNames(p.definition, p.catalog))
+                .text("location", p -> p.definition.location())
+                .bigint("every_millis", p -> p.definition.everyMillis())
+                .bigint("retain_versions", p -> nullIfZero(p.definition.keepVersions()))
+                .bigint("retain_millis", p -> nullIfZero(p.definition.keepMillis()))
+                .text("state", p -> p.status.state().name())
+                .timestamp("due", p -> p.status.due())
+                .timestamp("last_published", optional(last, run -> run.time()))
+                .bigint("last_csn", optional(last, run -> run.csn()))
+                .bigint("last_files", optional(last, run -> run.files()))
+                .bigint("last_rows", optional(last, run -> run.rows()))
+                .bigint("last_bytes", optional(last, run -> run.bytes()))
+                .bigint("failures", p -> p.status.failures())
+                .error(p -> p.status.error())
+                .bigint("warnings", p -> p.status.warnings())
+                .text("last_warning", p -> p.status.lastWarning());
     }
 
-    private static @Nullable Object[] publicationRow(PublicationStatus status, Catalog catalog) {
-        PublicationDef publication = status.definition();
-        PublicationStatus.LastRun last = status.last();
-        TarnException error = status.error();
-        return new @Nullable Object[] {
-            publication.name(),
-            tableNames(publication, catalog),
-            publication.location(),
-            publication.everyMillis(),
-            publication.keepVersions() == 0 ? null : (long) publication.keepVersions(),
-            publication.keepMillis() == 0 ? null : publication.keepMillis(),
-            status.state().name(),
-            time(status.due()),
-            last == null ? null : time(last.time()),
-            last == null ? null : last.csn(),
-            last == null ? null : last.files(),
-            last == null ? null : last.rows(),
-            last == null ? null : last.bytes(),
-            (long) status.failures(),
-            error == null ? null : (long) error.code().number(),
-            error == null ? null : error.code().sqlState(),
-            error == null ? null : error.getMessage(),
-            status.warnings(),
-            status.lastWarning()
-        };
+    private static Stream<Publication> listPublications(Database database) {
+        Catalog catalog = database.confirmedVersion().catalog();
+        return database.publications().statuses().stream()
+                .map(status -> new Publication(status, status.definition(), catalog));
     }
 
     private static String tableNames(PublicationDef publication, Catalog catalog) {
@@ -486,62 +323,78 @@ final class MonitoringViews {
     }
 
     /** Creates the view of running and recently finished publication runs, with one row per table. */
-    private VirtualTable publicationRuns() {
-        List<Column> columns = List.of(
-                bigint("id"),
-                text("publication_name"),
-                text("table_schema"),
-                text("table_name"),
-                text("location"),
-                text("phase"),
-                bigint("rows_done"),
-                bigint("rows_total"),
-                bigint("rows_per_second"),
-                bigint("bytes_written"),
-                timestamp("started"),
-                timestamp("estimated_end"),
-                timestamp("ended"),
-                bigint("restarts"),
-                bigint("error_code"),
-                text("sql_state"),
-                text("error"));
-        return new VirtualTable("tarn_publication_runs", columns, context -> {
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            if (database != null) {
-                database.publications().runs().forEach(status -> rows.add(publicationRunRow(status)));
-            }
-            return rows;
-        });
+    private ViewBuilder<?> publicationRuns() {
+        return monitor("tarn_publication_runs", db -> db.publications().runs().stream())
+                .bigint("id", RunStatus::runId)
+                .text("publication_name", RunStatus::publication)
+                .text("table_schema", run -> run.table().schema())
+                .text("table_name", run -> run.table().name())
+                .text("location", RunStatus::location)
+                .text("phase", run -> run.phase().name())
+                .bigint("rows_done", RunStatus::rowsDone)
+                .bigint("rows_total", run -> run.rowsTotal() == RunStatus.UNKNOWN ? null : run.rowsTotal())
+                .bigint("rows_per_second", run -> nullIfZero(run.rowsPerSecond()))
+                .bigint("bytes_written", RunStatus::bytesWritten)
+                .timestamp("started", RunStatus::started)
+                .timestamp("estimated_end", RunStatus::estimatedEnd)
+                .timestamp("ended", RunStatus::ended)
+                .bigint("restarts", RunStatus::restarts)
+                .error(RunStatus::failure);
     }
 
-    private static @Nullable Object[] publicationRunRow(RunStatus status) {
-        TarnException failure = status.failure();
-        return new @Nullable Object[] {
-            status.runId(),
-            status.publication(),
-            status.table().schema(),
-            status.table().name(),
-            status.location(),
-            status.phase().name(),
-            status.rowsDone(),
-            status.rowsTotal() == RunStatus.UNKNOWN ? null : status.rowsTotal(),
-            nullIfZero(status.rowsPerSecond()),
-            status.bytesWritten(),
-            time(status.started()),
-            time(status.estimatedEnd()),
-            time(status.ended()),
-            (long) status.restarts(),
-            failure == null ? null : (long) failure.code().number(),
-            failure == null ? null : failure.code().sqlState(),
-            failure == null ? null : failure.getMessage()
-        };
+    private ViewBuilder<?> database() {
+        Function<Overview, @Nullable HistoryStatus> history =
+                d -> d.status.history().versions() == 0 ? null : d.status.history();
+        return monitor(
+                        "tarn_database",
+                        db -> Stream.of(new Overview(
+                                db.status(), db.backups(), db.backups().archiver())))
+                .text("name", d -> d.status.name())
+                .text("directory", d -> Objects.toString(d.status.directory(), null))
+                .bigint("tip_csn", d -> d.status.tipCsn())
+                .bigint("confirmed_csn", d -> d.status.confirmedCsn())
+                .bigint("prepared_commits", d -> d.status.prepared())
+                .column(
+                        "retention interval",
+                        d -> Interval.ofMicros(d.status.history().retentionMicros()))
+                .bigint("history_versions", d -> d.status.history().versions())
+                .bigint("history_oldest_csn", optional(history, HistoryStatus::oldestCsn))
+                .timestamp("history_oldest_time", optional(history, HistoryStatus::oldestMicros))
+                .bigint("history_bytes", d -> d.status.history().bytes())
+                .bigint("transaction_bytes", d -> d.status.transactionBytes())
+                .bigint("memory_limit_bytes", d -> d.status.memoryLimitBytes())
+                .bigint("journal_bytes", d -> d.status.journalBytes())
+                .bigint("journal_records", d -> d.status.journal().records())
+                .bigint("journal_forces", d -> d.status.journal().forces())
+                .text("checkpoint_error", d -> message(d.status.checkpointError()))
+                .bigint("backup_bytes_done", d -> d.backups.doneBytes())
+                .bigint("backup_bytes_total", d -> d.backups.totalBytes())
+                .bigint("archived_csn", optional(Overview::archiver, Archiver::archivedCsn))
+                .bigint("archive_pending_bytes", d -> d.archiver == null ? 0L : d.archiver.pendingBytes())
+                .text("archive_error", optional(Overview::archiver, archiver -> message(archiver.lastError())));
     }
 
-    static @Nullable Long time(@Nullable Instant instant) {
-        return instant == null ? null : DateTimes.toMicros(instant);
+    private static @Nullable String message(@Nullable TarnException error) {
+        return error == null ? null : error.primaryMessage();
     }
 
-    static Column timestamp(String name) {
-        return new Column(name, TIMESTAMP_TZ);
+    private static String names(List<LockOwner> owners) {
+        return owners.stream().map(LockOwner::name).distinct().collect(Collectors.joining(", "));
+    }
+
+    private static String displayName(Enum<?> value) {
+        return value.name().replace('_', ' ');
+    }
+
+    private static @Nullable Long nullIfZero(long value) {
+        return value == 0 ? null : value;
+    }
+
+    private static @Nullable Long nullIfNegative(long value) {
+        return value < 0 ? null : value;
+    }
+
+    private static @Nullable String nullIfEmpty(String text) {
+        return text.isEmpty() ? null : text;
     }
 }
