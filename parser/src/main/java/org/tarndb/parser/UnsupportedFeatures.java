@@ -47,7 +47,6 @@ final class UnsupportedFeatures {
             new Feature("(\\) )?INHERITS \\(|NO INHERIT|INHERIT \\w+", "table inheritance"),
             new Feature("PARTITION (BY (RANGE|LIST|HASH)|OF)|(ATTACH|DETACH) PARTITION", "table partitioning"),
             new Feature("TABLE \\S+ (\\. \\S+ )?\\( \\)", "a table without columns"),
-            new Feature("(,|ADD|CONSTRAINT \\S+) NOT NULL \\w+", "NOT NULL as a table constraint"),
             new Feature("(WITH|RESET) \\( (FILLFACTOR|AUTOVACUUM_\\w+)", "storage parameter $2 in this clause"),
             new Feature("STORAGE (PLAIN|EXTERNAL|EXTENDED|MAIN)|COMPRESSION (PGLZ|LZ4)", "a column storage option"),
             new Feature("[(,] LIKE", "CREATE TABLE ... LIKE"),

@@ -1,5 +1,7 @@
 package org.tarndb.storage.catalog;
 
+import java.util.stream.IntStream;
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,27 +73,46 @@ public final class TableAlterations {
         return ordinal > dropped ? ordinal - 1 : ordinal;
     }
 
-    /** Returns whether a column can change to the type without rewriting rows, keys or index entries. */
-    public static boolean isReadableAs(TableDef table, int ordinal, SqlType type) {
-        SqlType before = table.columns().get(ordinal).type();
+    /**
+     * Returns whether a column can change to the type without rewriting rows, keys or index entries.
+     *
+     * @param keepsResults tests whether the expressions of an index that uses the column keep their results
+     */
+    public static boolean isReadableAs(TableDef table, int ordinal, SqlType type, Predicate<IndexDef> keepsResults) {
+        ColumnDef column = table.columns().get(ordinal);
+        SqlType before = column.type();
         if (before.equals(type)) {
             return true;
         }
         boolean inKey = table.primaryKey().contains(ordinal)
                 || table.entries().stream().anyMatch(index -> index.usesColumn(ordinal));
-        return Casts.isIdentity(before, type)
-                && (!inKey || KeyCodec.haveSameEncoding(before, type))
-                && table.entries().stream().allMatch(index -> entriesRemainValid(index, ordinal, before, type));
+        if (!Casts.isIdentity(before, type) || (inKey && !KeyCodec.haveSameEncoding(before, type))) {
+            return false;
+        }
+        for (IndexEntries index : table.entries()) {
+            IndexDef definition = index.index();
+            // Included values have no schema history, so their encoding must not change.
+            if (definition.shape().included().contains(ordinal)
+                    && before.baseType().width() != type.baseType().width()) {
+                return false;
+            }
+            if (index.usesInExpression(ordinal)
+                    && !(keepsResults.test(definition)
+                            && haveSameEncoding(
+                                    index.codec(),
+                                    withChangedColumn(table, ordinal, column.withType(type)).indexCodec(definition)))) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    /**
-     * Returns whether a type change leaves the index's computed and included values valid. An expression may produce a
-     * different result. Included values have no schema history, so their encoding must not change.
-     */
-    private static boolean entriesRemainValid(IndexEntries index, int ordinal, SqlType before, SqlType type) {
-        boolean sameEncoding = before.baseType().width() == type.baseType().width();
-        return !index.usesInExpression(ordinal)
-                && (sameEncoding || !index.index().shape().included().contains(ordinal));
+    private static boolean haveSameEncoding(KeyCodec before, KeyCodec after) {
+        return IntStream.range(0, before.parts()).allMatch(part -> {
+            SqlType from = before.part(part).type();
+            SqlType to = after.part(part).type();
+            return Casts.isIdentity(from, to) && KeyCodec.haveSameEncoding(from, to);
+        });
     }
 
     /** Changes a column's name, default, nullability or type. Stored values must be readable as the new type. */

@@ -8,7 +8,7 @@ import org.tarndb.storage.type.SqlType;
 
 /** The encoder and decoder for the keys of one tree. {@link KeyWriter} describes the encoding. Immutable. */
 public final class KeyCodec {
-    /** The codec for the hidden 8-byte row ID of tables without a primary key. */
+    /** The codec for the hidden row ID of tables without a primary key. */
     public static final KeyCodec ROW_ID =
             new KeyCodec(List.of(new KeyPart(SqlType.BIGINT, false, false, false)), new int[0]);
 
@@ -17,16 +17,20 @@ public final class KeyCodec {
     /** The key length in bytes, or -1 if it is not known to be fixed. */
     private final int fixedLength;
 
+    /** Whether the key is one ascending integer without a NULL marker, as most row keys are. */
+    private final boolean singleInteger;
+
     private KeyCodec(List<KeyPart> parts, int[] columns) {
         this.parts = parts.toArray(new KeyPart[0]);
         this.columns = columns;
         this.fixedLength = fixedLength(this.parts);
+        this.singleInteger = this.parts.length == 1 && part(0).isInteger() && !part(0).nullable() && !part(0).descending();
     }
 
     private static int fixedLength(KeyPart[] parts) {
         int length = 0;
         for (KeyPart part : parts) {
-            int width = part.nullable() ? 0 : part.type().keyWidth();
+            int width = part.nullable() || part.isInteger() ? 0 : part.type().keyWidth();
             if (width == 0) {
                 return -1;
             }
@@ -46,7 +50,7 @@ public final class KeyCodec {
 
     /** Returns whether two types have the same key encoding. They must satisfy {@link Casts#isIdentity}. */
     public static boolean haveSameEncoding(SqlType from, SqlType to) {
-        return from.baseType().keyWidth() == to.baseType().keyWidth();
+        return from.kind().isInteger() || from.baseType().keyWidth() == to.baseType().keyWidth();
     }
 
     public int parts() {
@@ -69,6 +73,9 @@ public final class KeyCodec {
 
     /** Encodes the first {@code count} parts: the common prefix of all keys that start with these values. */
     public byte[] encodePrefix(@Nullable Object[] values, int count) {
+        if (singleInteger && count == 1 && values[0] instanceof Long value) {
+            return IntegerKeys.encode(value);
+        }
         KeyWriter writer = count == parts.length && fixedLength > 0 ? new KeyWriter(fixedLength) : new KeyWriter();
         for (int i = 0; i < count; i++) {
             writer.putValue(parts[i], values[i]);
@@ -86,6 +93,9 @@ public final class KeyCodec {
 
     /** Returns a row's encoded key. */
     public byte[] keyOf(RowLayout layout, byte[] row) {
+        if (singleInteger) {
+            return IntegerKeys.encode(layout.reader(row).getLong(row, columns[0]));
+        }
         KeyWriter writer = fixedLength > 0 ? new KeyWriter(fixedLength) : new KeyWriter();
         write(writer, layout, row);
         return writer.takeBytes();
@@ -158,6 +168,9 @@ public final class KeyCodec {
         if (part.nullable() && bytes[offset++] != KeyWriter.NOT_NULL) {
             return offset;
         }
+        if (part.isInteger()) {
+            return offset + (offset < bytes.length ? IntegerKeys.length(bytes[offset]) : 1);
+        }
         int width = part.type().keyWidth();
         if (width > 0) {
             return offset + width;
@@ -176,6 +189,9 @@ public final class KeyCodec {
         int start = from;
         if (part.nullable() && key[start++] != KeyWriter.NOT_NULL) {
             return null;
+        }
+        if (part.isInteger()) {
+            return IntegerKeys.get(key, start, part.descending());
         }
         byte[] bytes = new byte[to - start];
         for (int i = 0; i < bytes.length; i++) {

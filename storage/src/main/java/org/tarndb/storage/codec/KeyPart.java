@@ -14,6 +14,11 @@ public record KeyPart(SqlType type, boolean nullable, boolean descending, boolea
         requireIndexable(type);
     }
 
+    /** Returns whether values have the encoding of {@link IntegerKeys}. */
+    boolean isInteger() {
+        return type.kind().isInteger();
+    }
+
     /** Throws UNDEFINED_OBJECT, as PostgreSQL does, if a key cannot contain the type. */
     public static void requireIndexable(SqlType type) {
         if (!type.isComparable() || type.isPseudoType()) {

@@ -36,6 +36,9 @@ public final class KeyReader {
     /** Reads a non-null part whose type is represented as a long. */
     public long getLong(int part, byte[] key, int start) {
         int from = valueStart(part, start);
+        if (parts[part].isInteger()) {
+            return IntegerKeys.get(key, from, parts[part].descending());
+        }
         int mask = mask(part);
         int width = parts[part].type().width();
         // Keys store the sign bit flipped. Subtracting 0x80 restores the sign.

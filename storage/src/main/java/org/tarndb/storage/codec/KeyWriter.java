@@ -14,7 +14,7 @@ import org.tarndb.storage.type.TypeKind;
  *
  * <ul>
  *   <li>Nullable parts start with a marker: 0x01 for a value, 0x00 for NULLS FIRST, 0x02 for NULLS LAST.
- *   <li>{@link SqlType#encodeKey} defines the bytes of a value.
+ *   <li>{@link SqlType#encodeKey} defines the bytes of a value, except for {@link IntegerKeys}.
  *   <li>Variable-width values escape 0x00 as 0x00 0xFF and end with 0x00 0x01.
  *   <li>Descending parts complement every byte except the NULL marker.
  * </ul>
@@ -118,15 +118,15 @@ public final class KeyWriter {
         return isNull;
     }
 
-    /** Writes the same bytes as {@link SqlType#encodeKey} without allocating. */
+    /** Writes a value that is represented as a long, without allocating. */
     private void putInteger(SqlType type, long value) {
-        switch (type.width()) {
-            case 2 -> {
-                put((byte) (value >> 8 ^ 0x80));
-                put((byte) value);
-            }
-            case 4 -> putInt((int) value ^ Integer.MIN_VALUE);
-            default -> putLong(value ^ Long.MIN_VALUE);
+        if (type.kind().isInteger()) {
+            ensureRemaining(IntegerKeys.MAX_BYTES);
+            length = IntegerKeys.put(buffer, length, value);
+        } else if (type.width() == Integer.BYTES) {
+            putInt((int) value ^ Integer.MIN_VALUE);
+        } else {
+            putLong(value ^ Long.MIN_VALUE);
         }
     }
 

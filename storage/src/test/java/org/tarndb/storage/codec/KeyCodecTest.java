@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.stream.LongStream;
+import java.util.HexFormat;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -148,6 +151,29 @@ class KeyCodecTest {
         return parts.stream()
                 .map(part -> part.nullable() ? values.orNull(part.type()) : values.next(part.type()))
                 .toArray();
+    }
+
+    @Test
+    void integersOfEverySizeShareOneEncoding() {
+        KeyCodec wide = KeyCodec.of(List.of(new KeyPart(SqlType.BIGINT, false, false, false)), List.of(0));
+        KeyCodec narrow = KeyCodec.of(List.of(new KeyPart(SqlType.SMALLINT, false, false, false)), List.of(0));
+        Map.of(0L, "80", -1L, "7f", 255L, "81ff", 256L, "820100", -256L, "7e00", -257L, "7dfeff")
+                .forEach((value, hex) -> {
+                    assertEquals(hex, HexFormat.of().formatHex(wide.encode(value)));
+                    assertEquals(hex, HexFormat.of().formatHex(narrow.encode(value)));
+                });
+        byte[] previous = {};
+        for (long value : LongStream.range(0, Long.SIZE)
+                .flatMap(bit -> LongStream.of(1L << bit, (1L << bit) - 1))
+                .flatMap(value -> LongStream.of(value, ~value))
+                .sorted()
+                .distinct()
+                .toArray()) {
+            byte[] key = wide.encode(value);
+            assertTrue(Arrays.compareUnsigned(previous, key) < 0 && wide.isComplete(key), "" + value);
+            assertEquals(value, wide.decode(key)[0]);
+            previous = key;
+        }
     }
 
     @Test

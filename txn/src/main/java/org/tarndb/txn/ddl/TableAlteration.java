@@ -1,5 +1,6 @@
 package org.tarndb.txn.ddl;
 
+import java.util.function.Predicate;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
@@ -53,12 +54,18 @@ public sealed interface TableAlteration {
      *
      * @param zone the session time zone for the conversion
      * @param using computes the new value from the old row and forces a rewrite; null converts the stored value
+     * @param keepsResult tests whether a stored expression has the same results after a widening change
      */
     record ChangeType(
             int ordinal,
             SqlType type,
             ZoneId zone,
-            @Nullable Using using) implements TableAlteration {
+            @Nullable Using using,
+            Predicate<String> keepsResult) implements TableAlteration {
+        public ChangeType(int ordinal, SqlType type, ZoneId zone, @Nullable Using using) {
+            this(ordinal, type, zone, using, sql -> false);
+        }
+
         public ChangeType(int ordinal, SqlType type, ZoneId zone) {
             this(ordinal, type, zone, null);
         }

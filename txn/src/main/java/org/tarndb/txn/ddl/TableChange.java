@@ -102,7 +102,7 @@ public sealed interface TableChange {
     /**
      * Changes a column's name, default or nullability, or changes its type to a storage-compatible one.
      *
-     * @param shapes the index shapes rewritten for the new column name, by index ID
+     * @param shapes the index shapes that are valid for the column's new name or type, by index ID
      */
     @Stored(3)
     record ChangeColumn(
@@ -125,7 +125,7 @@ public sealed interface TableChange {
                     }
                 }
             }
-            if (!TableAlterations.isReadableAs(table, ordinal, column.type())) {
+            if (!TableAlterations.isReadableAs(table, ordinal, column.type(), index -> shapes.containsKey(index.id()))) {
                 throw conflict(table, "A new index depends on the type of column \"" + column.name() + "\".");
             }
             return TableAlterations.withShapes(TableAlterations.withChangedColumn(table, ordinal, column), shapes);

@@ -1,5 +1,8 @@
 package org.tarndb.txn.schema;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
+import java.util.function.Predicate;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import java.util.ArrayList;
@@ -144,18 +147,9 @@ final class TableEditor {
         if (changed.using() == null && before.equals(column)) {
             return;
         }
-        // A CHECK constraint may evaluate differently if the type kind or collation changes, which forces a rewrite.
-        boolean checksHold = table.checks().isEmpty()
-                || (before.type().kind() == column.type().kind()
-                        && Collation.of(before.type()) == Collation.of(column.type()));
-        if (changed.using() == null && checksHold && TableAlterations.isReadableAs(table, ordinal, column.type())) {
-            schema.changeTable(
-                    table.id(),
-                    new TableChange.ChangeColumn(
-                            table.layout().schemaId(), ordinal, column, Collections.emptySortedMap()));
+        if (changed.using() == null && widen(table, changed, column)) {
             return;
         }
-
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.set(ordinal, column);
         TableRewriter rows = allRows(table);
@@ -164,6 +158,25 @@ final class TableEditor {
         keys.forEach(this::suspend);
         rows.rewrite(columns, table.primaryKey(), table.primaryKeyName(), rows.conversion(changed, column));
         keys.forEach(key -> restore(key, original));
+    }
+
+    /** Changes a column's type in the catalog only. Returns false if the stored data or a check rules that out. */
+    private boolean widen(TableDef table, TableAlteration.ChangeType changed, ColumnDef column) {
+        int ordinal = changed.ordinal();
+        Predicate<String> keepsResult = changed.keepsResult();
+        if (!table.checks().stream().allMatch(check -> !check.validated() || keepsResult.test(check.sql()))
+                || !TableAlterations.isReadableAs(table, ordinal, column.type(), index -> index.shape().expressions().stream().allMatch(keepsResult))) {
+            return false;
+        }
+        SortedMap<Long, IndexShape> shapes = new TreeMap<>();
+        table.indexes().forEach(index -> shapes.put(index.id(), index.shape()));
+        schema.changeTable(table.id(), new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, shapes));
+        TableDef widened = statement.currentTable(table);
+        if (!widened.checks().isEmpty()) {
+            transaction.evaluator().checkOf(widened); // The conditions must still compile.
+        }
+        foreignKeysOn(widened, ordinal).forEach(this::requireCompatible);
+        return true;
     }
 
     /** Returns the foreign keys that have the column on either side. */
@@ -190,7 +203,7 @@ final class TableEditor {
                 reference.table().id(), reference.key().id()));
     }
 
-    private void restore(ForeignKeyReference reference, Catalog original) {
+    private void requireCompatible(ForeignKeyReference reference) {
         ForeignKeyDef key = reference.key();
         TableDef table = statement.currentTable(reference.table());
         TableDef referenced = Objects.requireNonNull(statement.catalog().table(key.referencedTableId()));
@@ -198,6 +211,12 @@ final class TableEditor {
         for (int i = 0; i < targets.size(); i++) {
             ReferencedKey.requireCompatible(table, key.columns().get(i), referenced, targets.get(i), key.name());
         }
+    }
+
+    private void restore(ForeignKeyReference reference, Catalog original) {
+        requireCompatible(reference);
+        ForeignKeyDef key = reference.key();
+        TableDef table = statement.currentTable(reference.table());
         schema.constraints().addAndValidate(table, key);
         ObjectAddress address = ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), key.id());
         schema.setComment(address, original.comment(address));

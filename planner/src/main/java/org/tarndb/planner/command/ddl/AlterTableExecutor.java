@@ -216,11 +216,13 @@ final class AlterTableExecutor {
                 return check.evaluate(unused -> converted, context);
             });
         }
+        ColumnDef before = current.columns().get(current.ordinalOf(column.name()));
         alter(new TableAlteration.ChangeType(
                 current.ordinalOf(column.name()),
                 column.type(),
                 context.session().zone(),
-                using));
+                using,
+                sql -> ExplicitCasts.keepsResult(sql, before, column.type())));
     }
 
     private RowExpr domainCheck(ColumnDef column) {

@@ -1,5 +1,17 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.type.Collation;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.BinaryExpression;
+import org.tarndb.parser.ast.expression.UnaryExpression;
+import org.tarndb.parser.ast.expression.Not;
+import org.tarndb.parser.ast.expression.LogicalExpression;
+import org.tarndb.parser.ast.expression.IsDistinctFrom;
+import org.tarndb.parser.ast.expression.InList;
+import org.tarndb.parser.ast.expression.Between;
+import org.tarndb.parser.ast.expression.ArrayComparison;
+import org.tarndb.parser.ast.expression.Comparison;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -23,6 +35,8 @@ import org.tarndb.storage.type.TypeKind;
  * survive a change of that type. The default {@code 'f'} of a BOOLEAN column thus becomes {@code 'false'} as TEXT.
  */
 final class ExplicitCasts implements SqlRewriter {
+    private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "/", "%");
+
     private final Coercer coercer;
     private final ColumnDef column;
     /** The operands that need no further cast. */
@@ -44,6 +58,49 @@ final class ExplicitCasts implements SqlRewriter {
                     : target == table.ordinalOf(column.name()) && expression instanceof Literal;
             return affected ? new ExplicitCasts(coercer, column) : new SqlRewriter() {};
         });
+    }
+
+    /**
+     * Returns whether a stored expression certainly keeps its results if a column is widened. Comparisons and arithmetic
+     * do not depend on the size of an integer unless they overflow, which stored rows do not. Shifts, casts and
+     * functions may.
+     */
+    static boolean keepsResult(String sql, ColumnDef column, SqlType newType) {
+        Expression root = new SqlParser().parseExpression(sql);
+        if (!RowExpressionService.columnNames(root).contains(column.name())) {
+            return true;
+        }
+        boolean integer = column.type().kind().isInteger();
+        boolean sameOperands = operandType(column.type()).equals(operandType(newType))
+                && Collation.of(column.type()) == Collation.of(newType);
+        boolean[] keeps = {integer || sameOperands};
+        SqlPrinter.rewrite(root, new SqlRewriter() {
+            @Override
+            public Expression expression(Expression node) {
+                boolean sensitive = integer
+                        ? !ignoresIntegerSize(node)
+                        : node instanceof FunctionCall call && call.name().last().text().startsWith("pg_");
+                if (sensitive && RowExpressionService.columnNames(node).contains(column.name())) {
+                    keeps[0] = false;
+                }
+                return node;
+            }
+        });
+        return keeps[0];
+    }
+
+    private static boolean ignoresIntegerSize(Expression node) {
+        return node instanceof ColumnReference
+                || node instanceof Comparison
+                || node instanceof ArrayComparison
+                || node instanceof Between
+                || node instanceof InList
+                || node instanceof IsNull
+                || node instanceof IsDistinctFrom
+                || node instanceof LogicalExpression
+                || node instanceof Not
+                || node instanceof UnaryExpression
+                || (node instanceof BinaryExpression binary && ARITHMETIC.contains(binary.operator()));
     }
 
     /** Returns the type as which operators see a value. */
