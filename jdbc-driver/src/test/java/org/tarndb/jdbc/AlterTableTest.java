@@ -239,6 +239,7 @@ class AlterTableTest {
                 "ALTER TABLE t ALTER c SET DEFAULT 3",
                 "ALTER TABLE t ALTER c SET NOT NULL",
                 "ALTER TABLE t ALTER b TYPE BIGINT",
+                "ALTER TABLE t ALTER b TYPE NUMERIC",
                 "ALTER TABLE t ALTER c TYPE SMALLINT",
                 "ALTER TABLE t RENAME COLUMN c TO e",
                 "ALTER TABLE t RENAME TO u"
@@ -314,7 +315,7 @@ class AlterTableTest {
                 assertTrue(rows.next());
             }
             execute("ALTER TABLE t ADD c INT DEFAULT 1", "ALTER TABLE t DROP b", "UPDATE t SET c = 2");
-            execute("ALTER TABLE t ALTER a TYPE BIGINT");
+            execute("ALTER TABLE t ALTER a TYPE NUMERIC");
             for (int i = 100; i < 5_000; i++) {
                 assertTrue(rows.next());
                 assertEquals(i, rows.getInt(2));

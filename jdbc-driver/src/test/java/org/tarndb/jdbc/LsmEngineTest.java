@@ -71,6 +71,19 @@ class LsmEngineTest {
         run("CREATE TABLE t (id int PRIMARY KEY, v int UNIQUE, pad text)");
     }
 
+    @Test
+    void widensKeysWithoutChangingAnyStore() throws SQLException {
+        run("CREATE TABLE c (id smallint PRIMARY KEY CHECK (id * 2 >= 0), t int REFERENCES t, s varchar(5) UNIQUE)");
+        run("CREATE INDEX ON c (lower(s), (id + 1)) WHERE t IS NOT NULL AND id = ANY (ARRAY[1, 2])");
+        run("INSERT INTO t VALUES (1, 1)");
+        run("INSERT INTO c VALUES (1, 1, 'a')");
+        List<SortedStore> before = NamedStore.allOf(database.confirmedVersion()).stream().map(NamedStore::store).toList();
+        run("ALTER TABLE t ALTER id TYPE bigint, ALTER v TYPE bigint");
+        run("ALTER TABLE c ALTER id TYPE int, ALTER t TYPE bigint, ALTER s TYPE varchar(9)");
+        run("ALTER TABLE c ALTER s TYPE text");
+        assertEquals(before, NamedStore.allOf(database.confirmedVersion()).stream().map(NamedStore::store).toList());
+    }
+
     private void open(String properties) throws SQLException {
         scheduler = new DeterministicScheduler(1);
         Env env = new Env(new YieldingFileSystem(files, scheduler), scheduler, scheduler, scheduler, Entropy.system());

@@ -43,8 +43,10 @@ class AlterTableTest {
             new TableAlteration.ChangeColumn(1, new ColumnDef("B", SqlType.INTEGER, false, null));
     private static final TableAlteration B_TO_BIGINT =
             new TableAlteration.ChangeType(1, SqlType.BIGINT, ZoneOffset.UTC);
-    private static final TableAlteration A_TO_BIGINT =
-            new TableAlteration.ChangeType(0, SqlType.BIGINT, ZoneOffset.UTC);
+    private static final TableAlteration B_TO_NUMERIC =
+            new TableAlteration.ChangeType(1, SqlType.NUMERIC, ZoneOffset.UTC);
+    private static final TableAlteration A_TO_SMALLINT =
+            new TableAlteration.ChangeType(0, SqlType.SMALLINT, ZoneOffset.UTC);
 
     private final TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT.withStepRows(2));
 
@@ -202,7 +204,7 @@ class AlterTableTest {
             case "drop" -> DROP_B;
             case "not null" -> B_NOT_NULL;
             case "type" -> B_TO_BIGINT;
-            default -> A_TO_BIGINT;
+            default -> A_TO_SMALLINT;
         };
         TableDef before = db.table();
         Transaction transaction = db.begin();
@@ -255,7 +257,7 @@ class AlterTableTest {
             other.commit();
         });
         assertFails(
-                ErrorCode.SERIALIZATION_FAILURE, db.scheduler.actor("type").call(() -> alter(rewriting, A_TO_BIGINT)));
+                ErrorCode.SERIALIZATION_FAILURE, db.scheduler.actor("type").call(() -> alter(rewriting, A_TO_SMALLINT)));
     }
 
     /** The step must catch up with rows whose layout did not exist when its scan started. */
@@ -339,7 +341,7 @@ class AlterTableTest {
         db.startBuild("I", false);
         commit(drop);
 
-        assertFails(ErrorCode.OBJECT_IN_USE, db.scheduler.actor("type").call(() -> alterAndCommit(B_TO_BIGINT)));
+        assertFails(ErrorCode.OBJECT_IN_USE, db.scheduler.actor("type").call(() -> alterAndCommit(B_TO_NUMERIC)));
         commitAlteration(DROP_B_CASCADE);
         assertFalse(db.indexExists("I"));
         assertFails(
@@ -349,12 +351,11 @@ class AlterTableTest {
                         .call(() -> db.database.jobs().start(before, TestDatabase.indexOnB("J", false))));
     }
 
-    /** Widening needs no row rewrite, but a new index would encode its keys with the old type. */
     @Test
     void typeChangeConflictsWithBuildOnThatColumn() {
         db.load(1, 10, 2, 20, 3, 30);
         Transaction typeChange = db.begin();
-        alter(typeChange, B_TO_BIGINT);
+        alter(typeChange, B_TO_NUMERIC);
         assertFails(ErrorCode.OBJECT_IN_USE, startBuildOnB());
         commit(typeChange);
         assertEquals("[[1, 10], [2, 20], [3, 30]]", rows());
@@ -405,7 +406,7 @@ class AlterTableTest {
     void tableRewriteBlocksWritersUntilCommit() {
         db.load(1, 10, 2, 20);
         Transaction typeChange = db.begin();
-        alter(typeChange, A_TO_BIGINT);
+        alter(typeChange, A_TO_SMALLINT);
         Call<?> insert = db.scheduler.actor("insert").call(() -> {
             Transaction other = db.begin();
             db.insert(other, 3, 30L);
@@ -414,7 +415,7 @@ class AlterTableTest {
         assertTrue(insert.isBlocked());
         commit(typeChange);
         finish();
-        assertEquals(SqlType.BIGINT, db.table().columns().get(0).type());
+        assertEquals(SqlType.SMALLINT, db.table().columns().get(0).type());
         insert.failure(); // The insert was planned with the old key type, so it may fail or be retried.
         assertTrue(rows().startsWith("[[1, 10], [2, 20]"));
     }

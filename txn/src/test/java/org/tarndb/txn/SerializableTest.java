@@ -393,14 +393,14 @@ class SerializableTest {
     void readConflictsWithKeyTypeChange() {
         TableDef other = createOther();
         execute(scope -> {
-            scope.rows().insert(other, db.row(-1, 1L)); // The old encoding of -1 sorts before the new one.
+            scope.rows().insert(other, db.row(-1, 1L)); // The old and new encodings of the key differ.
             return 0;
         });
         Transaction transaction = serializable();
         transaction.view().table(other).get(db.key(-1));
         db.insert(transaction, 11, 50L);
         execute(scope ->
-                scope.schema().alterTable(other, new TableAlteration.ChangeType(0, SqlType.BIGINT, ZoneOffset.UTC)));
+                scope.schema().alterTable(other, new TableAlteration.ChangeType(0, SqlType.NUMERIC, ZoneOffset.UTC)));
         assertTrue(assertFails(transaction).contains("table \"U\""));
     }
 
