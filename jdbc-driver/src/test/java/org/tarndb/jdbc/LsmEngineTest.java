@@ -77,11 +77,17 @@ class LsmEngineTest {
         run("CREATE INDEX ON c (lower(s), (id + 1)) WHERE t IS NOT NULL AND id = ANY (ARRAY[1, 2])");
         run("INSERT INTO t VALUES (1, 1)");
         run("INSERT INTO c VALUES (1, 1, 'a')");
-        List<SortedStore> before = NamedStore.allOf(database.confirmedVersion()).stream().map(NamedStore::store).toList();
+        List<SortedStore> before = NamedStore.allOf(database.confirmedVersion()).stream()
+                .map(NamedStore::store)
+                .toList();
         run("ALTER TABLE t ALTER id TYPE bigint, ALTER v TYPE bigint");
         run("ALTER TABLE c ALTER id TYPE int, ALTER t TYPE bigint, ALTER s TYPE varchar(9)");
         run("ALTER TABLE c ALTER s TYPE text");
-        assertEquals(before, NamedStore.allOf(database.confirmedVersion()).stream().map(NamedStore::store).toList());
+        assertEquals(
+                before,
+                NamedStore.allOf(database.confirmedVersion()).stream()
+                        .map(NamedStore::store)
+                        .toList());
     }
 
     private void open(String properties) throws SQLException {

@@ -257,7 +257,8 @@ class AlterTableTest {
             other.commit();
         });
         assertFails(
-                ErrorCode.SERIALIZATION_FAILURE, db.scheduler.actor("type").call(() -> alter(rewriting, A_TO_SMALLINT)));
+                ErrorCode.SERIALIZATION_FAILURE,
+                db.scheduler.actor("type").call(() -> alter(rewriting, A_TO_SMALLINT)));
     }
 
     /** The step must catch up with rows whose layout did not exist when its scan started. */

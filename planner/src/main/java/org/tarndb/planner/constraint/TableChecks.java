@@ -1,10 +1,10 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.planner.exec.modify.RowAssembler;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -21,7 +21,9 @@ public final class TableChecks {
     private TableChecks(TableDef table) {
         SqlParser parser = new SqlParser();
         for (CheckDef check : table.checks()) {
-            checks.add(check.notNull() ? 0 : checks.size(), new Check(check, CheckCondition.compile(parser.parseExpression(check.sql()), table)));
+            checks.add(
+                    check.notNull() ? 0 : checks.size(),
+                    new Check(check, CheckCondition.compile(parser.parseExpression(check.sql()), table)));
         }
     }
 

@@ -70,7 +70,11 @@ final class PgRelationViews {
                         r -> r.columns().size() + r.droppedColumnNumbers().size())
                 .column(
                         "relchecks int2",
-                        r -> r.kind() == 'r' ? r.table().checks().stream().filter(check -> !check.notNull()).count() : 0)
+                        r -> r.kind() == 'r'
+                                ? r.table().checks().stream()
+                                        .filter(check -> !check.notNull())
+                                        .count()
+                                : 0)
                 .constants("relhasrules bool=f")
                 .column("relhastriggers bool", PgRelationViews::hasForeignKeys)
                 .constants(

@@ -1,8 +1,8 @@
 package org.tarndb.storage.catalog;
 
+import java.util.function.UnaryOperator;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import java.util.function.UnaryOperator;
 import org.tarndb.storage.format.Stored;
 
 /**

@@ -30,7 +30,8 @@ public final class ReferenceCodec {
             SqlType target = referenced.part(i).type();
             same &= (type.kind().isCharacter() && target.kind() != TypeKind.CHAR)
                     ? Casts.isIdentity(type, target.unconstrained())
-                    : type.equals(target) || (type.kind().isInteger() && target.kind().isInteger());
+                    : type.equals(target)
+                            || (type.kind().isInteger() && target.kind().isInteger());
         }
         this.table = referencing;
         this.codec = KeyCodec.of(parts, key.columns());

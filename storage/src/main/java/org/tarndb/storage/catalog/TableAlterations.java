@@ -1,10 +1,10 @@
 package org.tarndb.storage.catalog;
 
-import java.util.stream.IntStream;
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
@@ -100,7 +100,8 @@ public final class TableAlterations {
                     && !(keepsResults.test(definition)
                             && haveSameEncoding(
                                     index.codec(),
-                                    withChangedColumn(table, ordinal, column.withType(type)).indexCodec(definition)))) {
+                                    withChangedColumn(table, ordinal, column.withType(type))
+                                            .indexCodec(definition)))) {
                 return false;
             }
         }

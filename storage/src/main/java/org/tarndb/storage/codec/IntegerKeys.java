@@ -12,7 +12,8 @@ import java.nio.ByteOrder;
 final class IntegerKeys {
     static final int MAX_BYTES = 1 + Long.BYTES;
 
-    private static final VarHandle BIG_ENDIAN_INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle BIG_ENDIAN_INT =
+            MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     private IntegerKeys() {}
 

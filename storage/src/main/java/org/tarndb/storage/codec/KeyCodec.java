@@ -24,7 +24,8 @@ public final class KeyCodec {
         this.parts = parts.toArray(new KeyPart[0]);
         this.columns = columns;
         this.fixedLength = fixedLength(this.parts);
-        this.singleInteger = this.parts.length == 1 && part(0).isInteger() && !part(0).nullable() && !part(0).descending();
+        this.singleInteger =
+                this.parts.length == 1 && part(0).isInteger() && !part(0).nullable() && !part(0).descending();
     }
 
     private static int fixedLength(KeyPart[] parts) {
@@ -50,7 +51,8 @@ public final class KeyCodec {
 
     /** Returns whether two types have the same key encoding. They must satisfy {@link Casts#isIdentity}. */
     public static boolean haveSameEncoding(SqlType from, SqlType to) {
-        return from.kind().isInteger() || from.baseType().keyWidth() == to.baseType().keyWidth();
+        return from.kind().isInteger()
+                || from.baseType().keyWidth() == to.baseType().keyWidth();
     }
 
     public int parts() {

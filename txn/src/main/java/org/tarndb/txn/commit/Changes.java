@@ -22,7 +22,11 @@ import org.tarndb.txn.view.WriteSet;
  *     expression fails. An index that is absent here is built when the changes are applied.
  * @param deferredKeys the deferred checks of NOT VALID foreign keys, which are not journaled
  */
-public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map<Long, SortedStore> builtIndexes, SortedStore deferredKeys) {
+public record Changes(
+        List<CatalogChange> catalogChanges,
+        WriteSet writeSet,
+        Map<Long, SortedStore> builtIndexes,
+        SortedStore deferredKeys) {
     /** The estimated heap size of an index entry: the index key, the row key and a share of a tree node. */
     public static final long INDEX_ENTRY_BYTES = 64;
 

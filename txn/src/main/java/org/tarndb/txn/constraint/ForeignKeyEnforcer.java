@@ -1,6 +1,5 @@
 package org.tarndb.txn.constraint;
 
-import org.tarndb.storage.catalog.ForeignKeyState;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -116,11 +116,18 @@ public final class ForeignKeyEnforcer {
             if (rowKey != null
                     && oldRow != null
                     && mapping.haveSameReference(oldRow, newRow)
-                    && !(notValid && statement.changes().writeSet().changesOf(table.id()).get(rowKey) != null)) {
+                    && !(notValid
+                            && statement
+                                            .changes()
+                                            .writeSet()
+                                            .changesOf(table.id())
+                                            .get(rowKey)
+                                    != null)) {
                 continue;
             }
             byte[] key = mapping.referencedBy(newRow);
-            if (key != null && (notValid || !statement.transaction().constraintModes().isDeferred(foreignKey))) {
+            if (key != null
+                    && (notValid || !statement.transaction().constraintModes().isDeferred(foreignKey))) {
                 ForeignKeyMapping locked = lockTables(mapping);
                 if (locked != null) {
                     addedReferences.addOrDefer(locked, key);

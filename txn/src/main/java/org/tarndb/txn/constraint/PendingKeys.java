@@ -1,16 +1,16 @@
 package org.tarndb.txn.constraint;
 
-import java.util.Arrays;
-import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreEditor;
-import org.tarndb.storage.catalog.ForeignKeyState;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.sort.SpillQueue;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.statement.RunningStatement;
 
 /** The referenced key values that a statement must check. Drops recent repetitions and spills. Not thread-safe. */
@@ -40,7 +40,10 @@ final class PendingKeys {
             // The write set cannot tell new violations from old ones, so the transaction keeps the key.
             StoreEditor keys = statement.changes().deferredKeys().edit();
             keys.put(
-                    ByteBuffer.allocate(Long.BYTES + key.length).put(prefix(mapping)).put(key).array(),
+                    ByteBuffer.allocate(Long.BYTES + key.length)
+                            .put(prefix(mapping))
+                            .put(key)
+                            .array(),
                     SortedStore.NO_VALUE);
             setDeferred(statement.spillIfLarge(mapping.referencing(), keys));
         }

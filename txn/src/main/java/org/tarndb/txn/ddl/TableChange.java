@@ -125,7 +125,8 @@ public sealed interface TableChange {
                     }
                 }
             }
-            if (!TableAlterations.isReadableAs(table, ordinal, column.type(), index -> shapes.containsKey(index.id()))) {
+            if (!TableAlterations.isReadableAs(
+                    table, ordinal, column.type(), index -> shapes.containsKey(index.id()))) {
                 throw conflict(table, "A new index depends on the type of column \"" + column.name() + "\".");
             }
             return TableAlterations.withShapes(TableAlterations.withChangedColumn(table, ordinal, column), shapes);

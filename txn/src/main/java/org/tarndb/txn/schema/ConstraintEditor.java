@@ -1,9 +1,8 @@
 package org.tarndb.txn.schema;
 
-import java.util.function.Consumer;
-import org.tarndb.storage.version.DatabaseVersion;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -18,6 +17,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.constraint.SupportingIndex;

@@ -1,19 +1,17 @@
 package org.tarndb.txn.schema;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.function.Predicate;
-import org.tarndb.storage.catalog.CheckDef;
-import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
@@ -26,8 +24,8 @@ import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
@@ -165,12 +163,17 @@ final class TableEditor {
         int ordinal = changed.ordinal();
         Predicate<String> keepsResult = changed.keepsResult();
         if (!table.checks().stream().allMatch(check -> !check.validated() || keepsResult.test(check.sql()))
-                || !TableAlterations.isReadableAs(table, ordinal, column.type(), index -> index.shape().expressions().stream().allMatch(keepsResult))) {
+                || !TableAlterations.isReadableAs(
+                        table,
+                        ordinal,
+                        column.type(),
+                        index -> index.shape().expressions().stream().allMatch(keepsResult))) {
             return false;
         }
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();
         table.indexes().forEach(index -> shapes.put(index.id(), index.shape()));
-        schema.changeTable(table.id(), new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, shapes));
+        schema.changeTable(
+                table.id(), new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, shapes));
         TableDef widened = statement.currentTable(table);
         if (!widened.checks().isEmpty()) {
             transaction.evaluator().checkOf(widened); // The conditions must still compile.

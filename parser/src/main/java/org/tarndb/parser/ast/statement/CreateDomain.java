@@ -1,7 +1,5 @@
 package org.tarndb.parser.ast.statement;
 
-import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
@@ -10,7 +8,4 @@ import org.tarndb.parser.ast.QualifiedName;
  *
  * @param value the base type, default and constraints, in the form of a column named {@code value}
  */
-public record CreateDomain(
-        QualifiedName name,
-        ColumnDefinition value,
-        Position position) implements Statement {}
+public record CreateDomain(QualifiedName name, ColumnDefinition value, Position position) implements Statement {}

@@ -2,7 +2,6 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.storage.catalog.ForeignKeyState;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -37,6 +36,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ColumnDef.Generation;
 import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -46,7 +46,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
-import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.lock.LockMode;
 
@@ -156,7 +155,8 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.DropConstraint drop) {
             if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
                 table.checks().stream()
-                        .filter(check -> check.notNull() && check.name().equals(drop.name().text()))
+                        .filter(check -> check.notNull()
+                                && check.name().equals(drop.name().text()))
                         .forEach(check -> allowNulls(table.columns().get(check.column(table)), drop));
                 ddl.drop(
                         List.of(ObjectCommands.requireConstraint(ddl, table, drop.name())),
@@ -334,11 +334,14 @@ final class AlterTableExecutor {
             ddl.schema().constraints().addCheck(table, check.withValidated(!notValid || !nullable));
         } else if (existing != null && !existing.validated() && !notValid) {
             throw existing.notValidatedError(table);
-        } else if (existing != null && node.name() != null && !node.name().text().equals(existing.name())) {
+        } else if (existing != null
+                && node.name() != null
+                && !node.name().text().equals(existing.name())) {
             throw errorAt(
                     node,
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    describe(table, node.column().text()) + " already has not-null constraint \"" + existing.name() + "\"");
+                    describe(table, node.column().text()) + " already has not-null constraint \"" + existing.name()
+                            + "\"");
         }
     }
 
@@ -465,7 +468,9 @@ final class AlterTableExecutor {
         for (TableConstraint constraint : constraints) {
             TableDef current = ddl.current(table);
             if (constraint instanceof TableConstraint.Check check) {
-                ddl.schema().constraints().addCheck(current, specs.check(check, ddl).withValidated(!notValid));
+                ddl.schema()
+                        .constraints()
+                        .addCheck(current, specs.check(check, ddl).withValidated(!notValid));
             } else if (constraint instanceof TableConstraint.NotNull notNull) {
                 addNotNull(ddl, current, notNull, notValid);
             } else if (constraint instanceof TableConstraint.ForeignKey key) {

@@ -2,16 +2,16 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.Identifiers;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.TableConstraint.Deferrability;
 import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
@@ -70,10 +70,13 @@ final class ConstraintSpecs {
     }
 
     CheckDef notNull(TableConstraint.NotNull node, DdlContext ddl) {
-        String column = table.columns().get(NameResolver.requireColumn(table, node.column())).name();
+        String column = table.columns()
+                .get(NameResolver.requireColumn(table, node.column()))
+                .name();
         Identifier name = Identifiers.of(name(node.name(), List.of(column), "not_null"));
         Expression condition = new SqlParser().parseExpression(Identifiers.quote(column) + " IS NOT NULL");
-        return check(new TableConstraint.Check(name, condition, node.position()), ddl).asNotNull();
+        return check(new TableConstraint.Check(name, condition, node.position()), ddl)
+                .asNotNull();
     }
 
     CheckDef check(TableConstraint.Check node, DdlContext ddl) {

@@ -3,7 +3,6 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
-import org.tarndb.storage.catalog.TableDef;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -27,6 +26,7 @@ import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.sequence.Sequences;
 
 /** The statements that recreate a set of objects, in an order that the catalog's dependency graph determines. */
@@ -148,7 +148,10 @@ public final class DdlScript {
         for (CheckDef check : checks) {
             String clause = DdlGenerator.constraint(check.name())
                     + (check.notNull()
-                            ? "NOT NULL " + quote(object.columns().get(check.column((TableDef) object)).name())
+                            ? "NOT NULL "
+                                    + quote(object.columns()
+                                            .get(check.column((TableDef) object))
+                                            .name())
                             : "CHECK (" + check.sql() + ")");
             ObjectAddress address = ObjectAddress.of(ObjectKind.CONSTRAINT, object.id(), check.id());
             String statement = "ALTER " + object.kind() + " " + DdlGenerator.name(object) + " ADD " + clause;

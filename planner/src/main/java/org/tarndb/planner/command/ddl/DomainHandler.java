@@ -60,7 +60,9 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
         ColumnDefinition declared = node.value();
         if (declared.identity() != null
                 || declared.generatedAs() != null
-                || !declared.constraints().stream().allMatch(constraint -> constraint instanceof TableConstraint.Check || constraint instanceof TableConstraint.NotNull)) {
+                || !declared.constraints().stream()
+                        .allMatch(constraint -> constraint instanceof TableConstraint.Check
+                                || constraint instanceof TableConstraint.NotNull)) {
             throw errorAt(
                     declared,
                     ErrorCode.SYNTAX_ERROR,
@@ -110,7 +112,8 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
                         ? names.generate(List.of(), condition == null ? "not_null" : "check")
                         : requireFree(domain, name),
                 sql,
-                true, false);
+                true,
+                false);
     }
 
     private static String requireFree(DomainDef domain, Identifier name) {

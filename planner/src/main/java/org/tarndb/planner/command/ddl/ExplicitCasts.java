@@ -1,32 +1,32 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.type.Collation;
-import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.parser.ast.expression.FunctionCall;
-import org.tarndb.parser.ast.expression.BinaryExpression;
-import org.tarndb.parser.ast.expression.UnaryExpression;
-import org.tarndb.parser.ast.expression.Not;
-import org.tarndb.parser.ast.expression.LogicalExpression;
-import org.tarndb.parser.ast.expression.IsDistinctFrom;
-import org.tarndb.parser.ast.expression.InList;
-import org.tarndb.parser.ast.expression.Between;
-import org.tarndb.parser.ast.expression.ArrayComparison;
-import org.tarndb.parser.ast.expression.Comparison;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.expression.ArrayComparison;
+import org.tarndb.parser.ast.expression.Between;
+import org.tarndb.parser.ast.expression.BinaryExpression;
 import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.Comparison;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.InList;
+import org.tarndb.parser.ast.expression.IsDistinctFrom;
 import org.tarndb.parser.ast.expression.IsNull;
 import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.LogicalExpression;
+import org.tarndb.parser.ast.expression.Not;
+import org.tarndb.parser.ast.expression.UnaryExpression;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -79,7 +79,8 @@ final class ExplicitCasts implements SqlRewriter {
             public Expression expression(Expression node) {
                 boolean sensitive = integer
                         ? !ignoresIntegerSize(node)
-                        : node instanceof FunctionCall call && call.name().last().text().startsWith("pg_");
+                        : node instanceof FunctionCall call
+                                && call.name().last().text().startsWith("pg_");
                 if (sensitive && RowExpressionService.columnNames(node).contains(column.name())) {
                     keeps[0] = false;
                 }
