@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -53,12 +54,18 @@ public sealed interface TableAlteration {
      *
      * @param zone the session time zone for the conversion
      * @param using computes the new value from the old row and forces a rewrite; null converts the stored value
+     * @param keepsResult tests whether a stored expression has the same results after a widening change
      */
     record ChangeType(
             int ordinal,
             SqlType type,
             ZoneId zone,
-            @Nullable Using using) implements TableAlteration {
+            @Nullable Using using,
+            Predicate<String> keepsResult) implements TableAlteration {
+        public ChangeType(int ordinal, SqlType type, ZoneId zone, @Nullable Using using) {
+            this(ordinal, type, zone, using, sql -> false);
+        }
+
         public ChangeType(int ordinal, SqlType type, ZoneId zone) {
             this(ordinal, type, zone, null);
         }

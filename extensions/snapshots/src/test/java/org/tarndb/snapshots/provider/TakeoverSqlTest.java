@@ -16,6 +16,7 @@ import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadataParser;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.tarndb.snapshots.testkit.ScriptedFaults;
 import org.tarndb.snapshots.testkit.SimulatedCrash;
 import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Tests {@code PUBLISH TABLE ... WITH (takeover = true)}. */
 class TakeoverSqlTest {
@@ -261,6 +263,7 @@ class TakeoverSqlTest {
     /** Crashes after each write. Either the old owner is unaffected, or the new one continues without the option. */
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "faulty"})
+    @Tag("both-tiers")
     void survivesCrashAtEveryStep(String store) throws Exception {
         next.run(publish); // caches the probe of the object store
         use("trace", store);
@@ -268,10 +271,11 @@ class TakeoverSqlTest {
         ScriptedFaults trace = new ScriptedFaults();
         FaultyStores.use(trace);
         next.run(publish + TAKEOVER);
-        int[] writes = IntStream.range(0, trace.calls().size() - 1)
+        List<Integer> writes = IntStream.range(0, trace.calls().size() - 1)
                 .filter(call -> trace.calls().get(call).operation().isWrite())
-                .toArray();
-        for (int call : writes) {
+                .boxed()
+                .toList();
+        for (int call : Sweep.sample(writes, 3)) {
             use("t" + call, store);
             FaultyStores.use(new ScriptedFaults());
             old.run(publish);
