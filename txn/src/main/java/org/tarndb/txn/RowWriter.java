@@ -2,6 +2,9 @@ package org.tarndb.txn;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.catalog.RowConversion;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -425,8 +428,12 @@ public final class RowWriter {
         if (nested != null) {
             nested.beforeWrite(table, key, oldRow);
         }
-        lockUniqueKeys(table, key, oldRow, newRow);
         byte[] stamped = transaction.stamp(table, newRow);
+        RowConversion fills = table.fills();
+        if (fills != null) {
+            stamped = transaction.context().fill(fills, stamped, oldRow, statement.cancellation());
+        }
+        lockUniqueKeys(table, key, oldRow, stamped);
         if (bulk == null) {
             statement.putRow(table, key, stamped);
         } else {
@@ -569,6 +576,21 @@ public final class RowWriter {
     /** Checks the whole write set against the selected foreign keys. */
     void checkConstraints(Predicate<ForeignKeyDef> filter) {
         foreignKeys().checkAll(filter);
+    }
+
+    /** Evaluates a job's volatile defaults for the rows that were written before the job was registered. */
+    void fillLateRows() {
+        for (TableDef table : statement.catalog().tablesWithJobs()) {
+            RowConversion fills = table.fills();
+            Cursor<byte[]> rows = statement.changes().writeSet().changesOf(table.id()).cursor(KeyRange.all());
+            while (fills != null && rows.next()) {
+                byte[] row = rows.value();
+                byte[] filled = row == WriteSet.DELETED ? row : transaction.context().fill(fills, row, null, transaction.abortSignal());
+                if (filled != row) {
+                    statement.putRow(table, rows.key(), filled);
+                }
+            }
+        }
     }
 
     /** Checks the whole write set against foreign keys that were added after its rows were written. */

@@ -540,13 +540,19 @@ public final class Transaction {
             if (!late.isEmpty()) {
                 commitTimeWriter().checkLateConstraints(late);
             }
+            if (known != null && !checked.tablesWithJobs().isEmpty()) {
+                commitTimeWriter().fillLateRows();
+            }
             try {
                 return context.pipeline.prepare(state.changes(), durability, state, state.reads(), checked);
             } catch (LateForeignKeys.AddedException e) {
                 known = checked;
             } catch (TarnException e) {
                 state.abortSignal().throwIfCancelled(); // The rows may belong to DDL that has been rolled back.
-                throw e;
+                if (LateForeignKeys.between(checked, context.pipeline.tip().catalog(), state.changes().writeSet()).isEmpty()) {
+                    throw e;
+                }
+                known = checked; // A job that was registered meanwhile has found a row without its fills.
             }
         }
     }

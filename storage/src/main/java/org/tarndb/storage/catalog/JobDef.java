@@ -18,6 +18,7 @@ import org.tarndb.storage.format.Stored;
  *     include the tasks of earlier jobs of the same transaction.
  * @param options the job's settings, keyed like {@link IndexDef#options}
  * @param completion null for a provisional job, which takes effect only if its transaction commits
+ * @param filling whether old rows may still lack the values of volatile defaults. No task is built until they have them.
  */
 public record JobDef(
         @Stored(1) long id,
@@ -26,7 +27,8 @@ public record JobDef(
         @Stored(4) List<Long> foreignKeyIds,
         @Stored(5) SortedMap<Long, Long> stores,
         @Stored(6) SortedMap<String, String> options,
-        @Stored(value = 7, nullable = true) @Nullable Completion completion) {
+        @Stored(value = 7, nullable = true) @Nullable Completion completion,
+        @Stored(8) boolean filling) {
     public JobDef {
         tasks = List.copyOf(tasks);
         foreignKeyIds = List.copyOf(foreignKeyIds);
@@ -59,7 +61,7 @@ public record JobDef(
     /**
      * What the expressions of a job depend on apart from the row, so that every node and recovery gets the same result.
      *
-     * @param objects the definitions of the types that the expressions can use
+     * @param objects the definitions of the types and sequences that the expressions can use
      */
     public record Environment(
             @Stored(1) String zoneId,
@@ -103,11 +105,15 @@ public record JobDef(
     }
 
     public JobDef withOptions(SortedMap<String, String> changed) {
-        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, changed, completion);
+        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, changed, completion, filling);
+    }
+
+    public JobDef asFilled() {
+        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, options, completion, false);
     }
 
     public JobDef withCompletion(Completion changed) {
-        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, options, changed);
+        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, options, changed, filling);
     }
 
     /** Returns a copy in which the task with the ID of an index, if there is one, has that definition. */
@@ -115,6 +121,6 @@ public record JobDef(
         List<Task> changed = tasks.stream()
                 .map(task -> task.index.id() == index.id() ? new Task(index, task.kind, task.rekeyed) : task)
                 .toList();
-        return new JobDef(id, conversion, changed, foreignKeyIds, stores, options, completion);
+        return new JobDef(id, conversion, changed, foreignKeyIds, stores, options, completion, filling);
     }
 }

@@ -1,5 +1,10 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.codec.RowLayout;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+import java.util.function.BinaryOperator;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,14 +31,21 @@ public final class RowConversion {
      *
      * @param ordinal the column that gets a new value or type, or {@link #NO_COLUMN} if the primary key changes
      * @param using the new value as an expression over the row before this step, or null to convert the stored value
+     * @param fillId an object ID if {@code using} is a volatile default, and otherwise 0. The leader evaluates such a
+     *     default and {@linkplain RowConversion#fill appends} the value to the row, from where the step reads it.
      */
     public record Step(
             @Stored(1) TableDef before,
             @Stored(2) TableDef after,
             @Stored(3) int ordinal,
             @Stored(value = 4, nullable = true) @Nullable String using,
-            @Stored(5) JobDef.Environment environment) {
+            @Stored(5) JobDef.Environment environment,
+            @Stored(6) long fillId) {
         public static final int NO_COLUMN = -1;
+
+        public boolean isFill() {
+            return fillId != 0;
+        }
 
         /** Returns whether the step can change the key under which a row is stored. */
         public boolean changesRowKey() {
@@ -62,14 +74,21 @@ public final class RowConversion {
          */
         public UnaryOperator<byte[]> converter(
                 @Nullable Function<byte[], @Nullable Object> value, @Nullable SqlType valueType) {
+            BinaryOperator<byte[]> converter = converterFrom(value, valueType);
+            return row -> converter.apply(row, row);
+        }
+
+        /** Returns a function of the row to convert and of the argument of {@code value}. */
+        private BinaryOperator<byte[]> converterFrom(
+                @Nullable Function<byte[], @Nullable Object> value, @Nullable SqlType valueType) {
             ZoneId zone = environment.zone();
             ColumnDef column = ordinal == NO_COLUMN ? null : after.columns().get(ordinal);
             String label = column == null ? "" : after.name() + "." + column.name();
-            return row -> {
+            return (row, argument) -> {
                 @Nullable Object[] values = before.layout().decode(row);
                 if (column != null) {
                     values[ordinal] = Casts.assign(
-                            value == null ? values[ordinal] : value.apply(row),
+                            value == null ? values[ordinal] : value.apply(argument),
                             valueType == null ? before.columns().get(ordinal).type() : valueType,
                             column.type(),
                             label,
@@ -84,13 +103,39 @@ public final class RowConversion {
             };
         }
 
-        private UnaryOperator<byte[]> compile() {
-            if (using == null) {
-                return converter(null, null);
+        /** Returns a function of the row before this step and of the stored row, which {@code stored} can read. */
+        private BinaryOperator<byte[]> compile(RowLayout stored) {
+            if (isFill()) {
+                RowLayout valueLayout = valueLayout();
+                return converterFrom(
+                        original -> {
+                            byte[] value = stored.fill(original, fillId);
+                            if (value == null) {
+                                throw nullValueError(after, ordinal);
+                            }
+                            return valueLayout.get(value, 0);
+                        },
+                        valueLayout.type(0));
             }
-            RowExpression value =
-                    ComputedKey.compiler().compile(before, using, after.columns().get(ordinal), environment);
-            return converter(row -> value.evaluate(before.layout(), row), value.type());
+            RowExpression value = using == null
+                    ? null
+                    : ComputedKey.compiler().compile(before, using, after.columns().get(ordinal), environment);
+            UnaryOperator<byte[]> converter = value == null
+                    ? converter(null, null)
+                    : converter(row -> value.evaluate(before.layout(), row), value.type());
+            return (row, original) -> converter.apply(row);
+        }
+
+        private RowLayout valueLayout() {
+            return new RowLayout(List.of(after.columns().get(ordinal).type()));
+        }
+
+        private Fill compileFill() {
+            return new Fill(
+                    fillId,
+                    valueLayout(),
+                    ComputedKey.compiler()
+                            .compileDefault(after, ordinal, Objects.requireNonNull(using), environment));
         }
     }
 
@@ -110,12 +155,15 @@ public final class RowConversion {
         }
     }
 
-    private record Compiled(List<UnaryOperator<byte[]>> steps, List<RowExpression> checks) {}
+    private record Fill(long id, RowLayout layout, RowExpressionCompiler.VolatileDefault value) {}
+
+    private record Compiled(List<BinaryOperator<byte[]>> steps, List<Fill> fills, List<RowExpression> checks) {}
 
     @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
     private record Converted(byte[] row, byte[] result) {}
 
     private final List<Step> steps;
+    private final boolean hasFills;
     private final TableDef target;
     private final List<CheckDef> checks;
     private final JobDef.Environment environment;
@@ -130,6 +178,7 @@ public final class RowConversion {
     /** @param checks the constraints of the target that rows are not known to satisfy */
     public RowConversion(List<Step> steps, TableDef target, List<CheckDef> checks, JobDef.Environment environment) {
         this.steps = List.copyOf(steps);
+        this.hasFills = steps.stream().anyMatch(Step::isFill);
         this.target = target;
         this.checks = List.copyOf(checks);
         this.environment = environment;
@@ -160,10 +209,47 @@ public final class RowConversion {
             for (CheckDef check : checks) {
                 conditions.add(ComputedKey.compiler().compile(target, check.sql(), null, environment));
             }
-            result = new Compiled(steps.stream().map(Step::compile).toList(), conditions);
+            result = new Compiled(steps.stream().map(step -> step.compile(storedLayout())).toList(), steps.stream().filter(Step::isFill).map(Step::compileFill).toList(), conditions);
             compiled = result;
         }
         return result;
+    }
+
+    private RowLayout storedLayout() {
+        return steps.get(0).before.layout();
+    }
+
+    public boolean hasFills() {
+        return hasFills;
+    }
+
+    /** Returns the sequences that fills may advance, including those that exist only from the cut-over on. */
+    public List<SequenceDef> sequences() {
+        return steps.stream()
+                .filter(Step::isFill)
+                .flatMap(step -> step.environment.objects().stream())
+                .filter(SequenceDef.class::isInstance)
+                .map(SequenceDef.class::cast)
+                .toList();
+    }
+
+    /**
+     * Returns a stamped row with the value of each volatile default, or the same array if it has them all.
+     *
+     * @param oldRow the replaced version of the row, whose values are kept, or null
+     */
+    public byte[] fill(byte[] row, byte @Nullable [] oldRow, Env env, ToLongFunction<SequenceDef> nextValue) {
+        byte[] filled = row;
+        for (Fill fill : compiled().fills) {
+            if (storedLayout().fill(row, fill.id) == null) {
+                byte[] value = oldRow == null ? null : storedLayout().fill(oldRow, fill.id);
+                if (value == null) {
+                    value = fill.layout.encode(new @Nullable Object[] {fill.value.evaluate(env, nextValue)});
+                }
+                filled = RowLayout.withFill(filled, fill.id, value);
+            }
+        }
+        return filled;
     }
 
     /** Returns a row that the target's layout can read. */
@@ -180,8 +266,8 @@ public final class RowConversion {
             return second.result;
         }
         byte[] result = row;
-        for (UnaryOperator<byte[]> step : compiled().steps) {
-            result = step.apply(result);
+        for (BinaryOperator<byte[]> step : compiled().steps) {
+            result = step.apply(result, row);
         }
         older = first;
         newest = new Converted(row, result);

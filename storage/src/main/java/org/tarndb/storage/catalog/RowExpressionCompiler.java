@@ -1,5 +1,8 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.error.ErrorCode;
+import java.util.function.ToLongFunction;
+import org.tarndb.storage.env.Env;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
@@ -27,5 +30,17 @@ public interface RowExpressionCompiler {
     default RowExpression compile(
             TableDef table, String sql, @Nullable ColumnDef assignedTo, JobDef.Environment environment) {
         return compile(table, sql);
+    }
+
+    /** A column default whose value differs for each row. Thread-safe. */
+    @FunctionalInterface
+    interface VolatileDefault {
+        @Nullable
+        Object evaluate(Env env, ToLongFunction<SequenceDef> nextValue);
+    }
+
+    /** Compiles the default of a column that a job fills. The environment contains the sequences that it uses. */
+    default VolatileDefault compileDefault(TableDef table, int ordinal, String sql, JobDef.Environment environment) {
+        throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot compile default " + sql);
     }
 }

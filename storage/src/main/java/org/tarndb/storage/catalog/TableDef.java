@@ -167,6 +167,12 @@ public final class TableDef implements SchemaObject {
         return jobs.stream().filter(job -> job.id() == jobId).findFirst().orElse(null);
     }
 
+    /** Returns the conversion whose {@linkplain RowConversion#fill fills} every written row needs, or null. */
+    public @Nullable RowConversion fills() {
+        RowConversion last = jobs.isEmpty() ? null : jobs.get(jobs.size() - 1).conversion();
+        return last != null && last.hasFills() ? last : null;
+    }
+
     /** Returns the ID of the last job that has taken effect, or 0. */
     public long completedJobId() {
         return completedJobId;

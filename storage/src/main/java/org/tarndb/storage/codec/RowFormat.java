@@ -23,7 +23,7 @@ import org.tarndb.storage.type.TypeKind;
  *
  * <p>Numbers are big-endian. Each variable-width column has an end offset of {@code w} bytes (1, 2 or 4), relative to
  * the first variable-width value. A NULL value is zero-filled if its width is fixed and empty otherwise. A stored
- * row ends with a {@linkplain RowLayout#stamp stamp}. Immutable.
+ * row ends with a {@linkplain RowLayout#stamp stamp} and any {@linkplain RowLayout#withFill fills}. Immutable.
  */
 final class RowFormat implements RowReader {
     static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -32,6 +32,12 @@ final class RowFormat implements RowReader {
     static final int WIDTH_OFFSET = 0;
     static final int SCHEMA_OFFSET = 1;
     static final int NULLS_OFFSET = 3;
+
+    /** The start of a fill. It cannot occur in a stamp, because no varint of several bytes ends with zero. */
+    static final short FILL_MARKER = (short) 0x8000;
+
+    /** The size of the marker, the fill's ID and the length of its value. */
+    static final int FILL_HEADER_BYTES = Short.BYTES + Long.BYTES + Integer.BYTES;
 
     private static final byte[] EMPTY = new byte[0];
 
@@ -165,8 +171,33 @@ final class RowFormat implements RowReader {
             }
             last = end;
         }
-        int stampBytes = row.length - variablePart(row) - last;
-        return stampBytes >= 0 && stampBytes <= 2 * Varint.MAX_LONG_BYTES;
+        if (last > row.length - variablePart(row)) {
+            return false;
+        }
+        int valuesEnd = variablePart(row) + last;
+        int stampEnd = stampEnd(row, valuesEnd);
+        long end = stampEnd;
+        while (end < row.length && isFill(row, (int) end)) {
+            end = fillEnd(row, (int) end);
+        }
+        return end == row.length && stampEnd - valuesEnd <= 2 * Varint.MAX_LONG_BYTES;
+    }
+
+    static boolean isFill(byte[] row, int start) {
+        return row.length - start >= FILL_HEADER_BYTES && (short) SHORT.get(row, start) == FILL_MARKER;
+    }
+
+    static int stampEnd(byte[] row, int valuesEnd) {
+        int end = valuesEnd;
+        while (end < row.length && !isFill(row, end)) {
+            end++;
+        }
+        return end;
+    }
+
+    static long fillEnd(byte[] row, int start) {
+        int valueStart = start + FILL_HEADER_BYTES;
+        return valueStart + Integer.toUnsignedLong((int) INT.get(row, valueStart - Integer.BYTES));
     }
 
     /** Returns the offset at which the values end and the stamp, if any, begins. */

@@ -1,5 +1,6 @@
 package org.tarndb.storage.codec;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -82,9 +83,42 @@ public final class RowLayout implements RowReader {
         return (schemaId(row) == schemaId ? current : oldSchemaReader(row).stored()).valuesEnd(row);
     }
 
-    /** Returns whether two reads of one row key found the same version of the row, or both found no row. */
+    /**
+     * Returns whether two reads of one row key found the same version of the row, or both found no row. A {@linkplain
+     * #withFill fill} does not create a new version.
+     */
     public static boolean sameVersion(byte @Nullable [] row, byte @Nullable [] other) {
-        return Arrays.equals(row, other);
+        if (row == null || other == null) {
+            return row == other;
+        }
+        int common = Arrays.mismatch(row, other);
+        return common < 0
+                || (common == Math.min(row.length, other.length)
+                        && RowFormat.isFill(row.length > common ? row : other, common));
+    }
+
+    /** Returns a copy of a stamped row, followed by a value that only a job's conversion reads. */
+    public static byte[] withFill(byte[] row, long fillId, byte[] value) {
+        int valueStart = row.length + RowFormat.FILL_HEADER_BYTES;
+        return ByteBuffer.allocate(valueStart + value.length)
+                .put(row)
+                .putShort(RowFormat.FILL_MARKER)
+                .putLong(fillId)
+                .putInt(value.length)
+                .put(value)
+                .array();
+    }
+
+    /** Returns the value that {@link #withFill} has appended to a row under an ID, or null. */
+    public byte @Nullable [] fill(byte[] row, long fillId) {
+        int start = RowFormat.stampEnd(row, valuesEnd(row));
+        for (int end; start < row.length; start = end) {
+            end = (int) RowFormat.fillEnd(row, start);
+            if ((long) RowFormat.LONG.get(row, start + Short.BYTES) == fillId) {
+                return Arrays.copyOfRange(row, start + RowFormat.FILL_HEADER_BYTES, end);
+            }
+        }
+        return null;
     }
 
     /** Returns whether this layout knows the row's schema. A table rewrite discards all older schemas. */

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.storage.catalog.JobDef;
 import java.util.HashSet;
 import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
@@ -12,7 +13,10 @@ import org.tarndb.txn.view.WriteSet;
 public final class LateForeignKeys {
     private LateForeignKeys() {}
 
-    /** Returns the IDs of the foreign keys from or to the written tables that only {@code now} enforces. */
+    /**
+     * Returns the IDs of the foreign keys from or to the written tables that only {@code now} enforces, and of the new
+     * jobs that fill these tables.
+     */
     public static Set<Long> between(Catalog before, Catalog now, WriteSet writeSet) {
         Set<Long> late = new HashSet<>();
         if (before == now) {
@@ -22,6 +26,12 @@ public final class LateForeignKeys {
             TableDef table = now.table(writeSet.tableId(i));
             if (table == null) {
                 continue;
+            }
+            TableDef known = before.table(table.id());
+            for (JobDef job : table.jobs()) {
+                if (job.conversion().hasFills() && (known == null || known.job(job.id()) == null)) {
+                    late.add(job.id());
+                }
             }
             for (ForeignKeyDef key : table.foreignKeys()) {
                 addIfLate(new ForeignKeyReference(table, key), before, late);

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.storage.codec.RowLayout;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
@@ -83,7 +84,7 @@ final class Rebase {
         if (hasRemovedIndex(from, to)) {
             return null;
         }
-        SortedStore rows = mergeTree(from.rows(), own.rows(), to.rows());
+        SortedStore rows = mergeTree(from.rows(), own.rows(), to.rows(), changes.writeSet().changesOf(table.id()));
         if (rows == null) {
             return null;
         }
@@ -128,7 +129,7 @@ final class Rebase {
      */
     private @Nullable SortedStore mergeEntries(
             @Nullable IndexEntries unique, SortedStore from, SortedStore own, SortedStore to) {
-        SortedStore merged = mergeTree(from, own, to);
+        SortedStore merged = mergeTree(from, own, to, SortedStore.empty());
         if (merged == null || unique == null) {
             return merged;
         }
@@ -144,7 +145,8 @@ final class Rebase {
         return merged;
     }
 
-    private @Nullable SortedStore mergeTree(SortedStore from, SortedStore own, SortedStore to) {
+    /** @param written the transaction's rows, which replace those that a job has filled without a lock */
+    private @Nullable SortedStore mergeTree(SortedStore from, SortedStore own, SortedStore to, SortedStore written) {
         if (from == to) {
             return own;
         }
@@ -157,7 +159,9 @@ final class Rebase {
             if (--budget < 0) {
                 return null;
             }
-            editor.change(diff.key(), diff.before() != null, diff.after());
+            if (!RowLayout.sameVersion(diff.before(), diff.after()) || written.get(diff.key()) == null) {
+                editor.change(diff.key(), diff.before() != null, diff.after());
+            }
         }
         return editor.build();
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.storage.codec.RowLayout;
 import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,9 @@ final class RowChangeApplier {
             byte[] oldRow = adopts ? null : replace(rows, i, key, newRow);
             if (adopts && newRow == null) {
                 rows.remove(key);
+            }
+            if (!indexes.isEmpty() && RowLayout.sameVersion(oldRow, newRow)) {
+                continue; // A fill, which precedes the tasks that read it.
             }
             for (IndexUpdate index : indexes) {
                 index.apply(key, oldRow, newRow);

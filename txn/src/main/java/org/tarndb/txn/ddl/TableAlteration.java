@@ -74,9 +74,14 @@ public sealed interface TableAlteration {
     /**
      * A function from an encoded row to a value of the type, in internal form.
      *
-     * @param sql the expression, from which a job compiles the function again, or null if it is volatile
+     * @param sql the expression, from which a job compiles the function again, or null if it cannot
+     * @param fill whether the expression is a volatile default, which only the leader evaluates
      */
-    record Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql) {
+    record Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql, boolean fill) {
+        public Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql) {
+            this(type, value, sql, false);
+        }
+
         public Using(SqlType type, Function<byte[], @Nullable Object> value) {
             this(type, value, null);
         }

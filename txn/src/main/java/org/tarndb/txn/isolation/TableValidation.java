@@ -107,6 +107,9 @@ final class TableValidation {
     }
 
     private void check(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+        if (sameVersion(before, after)) {
+            return; // A job has filled the row.
+        }
         if (wholeTable || reads.rows().contains(key)) {
             throw rowConflict(key);
         }
@@ -144,8 +147,10 @@ final class TableValidation {
 
     private void checkRange(KeyRange range) {
         DiffCursor<byte[]> changes = to.rows().changesSince(from.rows(), range);
-        if (changes.next()) {
-            throw rowConflict(changes.key());
+        while (changes.next()) {
+            if (!sameVersion(changes.before(), changes.after())) {
+                throw rowConflict(changes.key());
+            }
         }
     }
 

@@ -4,6 +4,8 @@ package org.tarndb.txn.job;
 public enum JobPhase {
     /** Adding the index to the catalog. */
     REGISTERING,
+    /** Storing the value of a volatile default with each existing row. */
+    FILLING,
     /** Reading rows. Entries that exceed the sort memory are spilled to temporary files. */
     SCANNING,
     /** Sorting the new entries and merging them with those of earlier steps into a tree. */

@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -78,6 +79,9 @@ final class JobWorker implements Runnable {
     /** Runs the build to its end. Returns false after an error that does not entitle this node to end the build. */
     private boolean attempt() {
         try {
+            while (build.target() instanceof JobTarget.Alteration change && !fill(change.job())) {
+                stop.throwIfCancelled();
+            }
             buildIndexes();
             List<Long> keyIds = build.target().foreignKeyIds();
             for (int i = 0; i < keyIds.size(); i++) {
@@ -109,10 +113,40 @@ final class JobWorker implements Runnable {
 
     /** Starts a scan that is followed by {@code remaining - 1} others. A new foreign key reports each scan in full. */
     private void startTask(int remaining) {
-        if (build.kind() == JobKind.ALTER_TABLE) {
-            int count = Math.max(remaining, build.indexesIn(pipeline.confirmed()).size() + build.target().foreignKeyIds().size());
+        if (build.target() instanceof JobTarget.Alteration change) {
+            int fills = change.job().conversion().hasFills() ? 1 : 0;
+            int count = Math.max(remaining, fills + build.indexesIn(pipeline.confirmed()).size() + change.foreignKeyIds().size());
             build.pacer().startTask(count - remaining, count);
         }
+    }
+
+    /** Attempts to fill the rows, or waits for the leader to. Returns true once the confirmed version needs no more. */
+    private boolean fill(JobDef job) {
+        TableDef table = build.tableIn(pipeline.confirmed());
+        JobDef confirmed = table == null ? null : table.job(job.id());
+        if (confirmed == null || !confirmed.filling()) {
+            return true;
+        }
+        progress.setPhase(JobPhase.FILLING);
+        if (!pipeline.isLeader()) {
+            build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
+            return false;
+        }
+        startTask(build.indexesIn(pipeline.confirmed()).size() + job.foreignKeyIds().size() + 1);
+        build.pacer().limitScan(SAVE_NANOS);
+        if (new Filler(context.transactions(), job, build.pacer()).run()) {
+            CatalogCommit.prepareIf(pipeline, tip -> {
+                TableDef current = build.tableIn(tip);
+                JobDef stored = current == null ? null : current.job(job.id());
+                return stored == null ? null : List.of(new CatalogChange.PutJob(build.tableId(), stored.asFilled()));
+            });
+        } else {
+            progress.recordRestart();
+            pipeline.requireWritable();
+            build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
+        }
+        requireNotDropped();
+        return false;
     }
 
     private void buildIndexes() {

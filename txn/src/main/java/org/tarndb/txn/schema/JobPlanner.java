@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.storage.catalog.SequenceDef;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -138,7 +139,7 @@ final class JobPlanner {
         }
         TableRewriter.requireNoBuild(target, "alter");
         JobDef job = new JobDef(
-                schema.nextId(), conversion(checks), tasks, foreignKeyIds, stores, new TreeMap<>(), null);
+                schema.nextId(), conversion(checks), tasks, foreignKeyIds, stores, new TreeMap<>(), null, newSteps.stream().anyMatch(Step::isFill));
         return new Plan(committed, job, foreignKeys);
     }
 
@@ -171,7 +172,7 @@ final class JobPlanner {
         return conversion;
     }
 
-    /** Returns the session's time zone and time, with the definitions of the types among some objects. */
+    /** Returns the session's time zone and time, with the definitions of the types and sequences among some objects. */
     static JobDef.Environment environment(RunningStatement statement, Collection<Long> objectIds) {
         Map<Long, SchemaObject> types = new LinkedHashMap<>();
         objectIds.forEach(id -> addType(statement.catalog(), id, types));
@@ -183,7 +184,9 @@ final class JobPlanner {
 
     private static void addType(Catalog catalog, long id, Map<Long, SchemaObject> types) {
         SchemaObject type = catalog.object(id);
-        if (type != null && type.kind() == ObjectKind.TYPE && !types.containsKey(id)) {
+        if (type instanceof SequenceDef sequence) {
+            types.put(id, sequence.withOwner(null));
+        } else if (type != null && type.kind() == ObjectKind.TYPE && !types.containsKey(id)) {
             if (type instanceof DomainDef) {
                 catalog.dependenciesOf(type).stream()
                         .map(edge -> edge.referenced().id())

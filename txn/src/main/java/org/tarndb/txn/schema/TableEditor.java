@@ -217,7 +217,8 @@ final class TableEditor {
                 statement.currentTable(table),
                 changed == null ? Step.NO_COLUMN : changed.ordinal(),
                 using == null ? null : using.sql(),
-                changed == null ? environment : environment.withZone(changed.zone()));
+                changed == null ? environment : environment.withZone(changed.zone()),
+                rows == null && using != null && using.fill() ? schema.nextId() : 0);
         if (rows == null) {
             transaction.setDeferred(transaction.deferred().withRewrite(step));
         } else {

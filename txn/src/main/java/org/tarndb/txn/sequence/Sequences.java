@@ -1,5 +1,6 @@
 package org.tarndb.txn.sequence;
 
+import java.util.stream.Stream;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
@@ -64,13 +65,19 @@ public final class Sequences {
         try {
             counters.clear();
             DatabaseVersion version = pipeline.tip();
-            for (SequenceDef sequence : version.catalog().objects(SequenceDef.class)) {
+            for (SequenceDef sequence : Stream.concat(version.catalog().objects(SequenceDef.class).stream(), ofJobs(version)).toList()) {
                 counters.put(sequence.counterId(), new Counter(sequence, storedPosition(version, sequence), null));
             }
             hasStalePositions = true;
         } finally {
             countersLock.unlock();
         }
+    }
+
+    private static Stream<SequenceDef> ofJobs(DatabaseVersion version) {
+        return version.catalog().tablesWithJobs().stream()
+                .flatMap(table -> table.jobs().stream())
+                .flatMap(job -> job.conversion().sequences().stream());
     }
 
     private static SequencePosition storedPosition(DatabaseVersion version, SequenceDef sequence) {
@@ -250,7 +257,8 @@ public final class Sequences {
         }
 
         boolean isUsedIn(DatabaseVersion version) {
-            return version.catalog().object(sequenceId) instanceof SequenceDef sequence && sequence.counterId() == id;
+            return (version.catalog().object(sequenceId) instanceof SequenceDef sequence && sequence.counterId() == id)
+                    || ofJobs(version).anyMatch(filled -> filled.counterId() == id);
         }
 
         /** Returns null if the next value is in a confirmed block, and otherwise the commit to wait for. */

@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.storage.catalog.RowConversion;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -177,6 +178,11 @@ public final class TransactionContext {
         if (scheduler != null) {
             scheduler.afterCommit(bytes);
         }
+    }
+
+    /** Evaluates the volatile defaults that a row lacks. See {@link RowConversion#fill}. */
+    public byte[] fill(RowConversion fills, byte[] row, byte @Nullable [] oldRow, Cancellation cancellation) {
+        return fills.fill(row, oldRow, env, sequence -> sequences.next(sequence, cancellation));
     }
 
     public TransactionId nextTransactionId() {
