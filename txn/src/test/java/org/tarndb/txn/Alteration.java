@@ -93,7 +93,7 @@ enum Alteration {
                         .createIndex(
                                 wider, new IndexSpec("T_E", shape(true, wider.ordinalOf("E"), ID), false, new TreeMap<>()));
             }
-            case NOT_NULL_B -> schema.alterTable(table, new TableAlteration.ChangeColumn(B, column("B", false)));
+            case NOT_NULL_B -> schema.alterTable(table, new TableAlteration.ChangeColumn(B, table.columns().get(B).withNullable(false)));
             case CHECK_B -> schema.constraints().addCheck(table, new CheckDef("T_CHECK", new StoredSql("B < 50")));
             case REFERENCE_B ->
                 schema.constraints()

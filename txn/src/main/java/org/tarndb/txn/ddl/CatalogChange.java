@@ -437,6 +437,10 @@ public sealed interface CatalogChange {
             for (Map.Entry<Long, Long> store : lastJobIn(table).stores().entrySet()) {
                 IndexVersion task = Objects.requireNonNull(before.index(store.getValue()));
                 if (store.getKey() == tableId) {
+                    if (task.entries().size() != before.rows().size()) {
+                        throw TarnException.internal("copy of " + table.describe() + " has " + task.entries().size()
+                                + " rows instead of " + before.rows().size());
+                    }
                     after = after.withRows(task.entries());
                 } else if (task.isComplete()) {
                     after = after.withIndex(new IndexVersion(store.getKey(), task.entries(), BuildCursor.END));

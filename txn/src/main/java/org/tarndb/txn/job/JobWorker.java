@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -445,6 +446,10 @@ final class JobWorker implements Runnable {
 
     /** Returns {@link StepOutcome.Retry} if a foreign key that was added after the activation depends on the index. */
     private StepOutcome prepareRemoval() {
+        TableDef current = build.tableIn(pipeline.tip());
+        if (current != null) { // The job itself may have filled the disk.
+            build.target().removalFrom(current).forEach(change -> context.transactions().releaseDiskReserveFor(Changes.ofCatalog(change)));
+        }
         try {
             return CatalogCommit.prepareIf(pipeline, tip -> {
                 TableDef table = build.tableIn(tip);

@@ -126,7 +126,7 @@ public final class TransactionContext {
         return !changes.catalogChanges().isEmpty()
                 && changes.catalogChanges().stream()
                         .anyMatch(change ->
-                                change instanceof CatalogChange.DropTable || change instanceof CatalogChange.DropIndex);
+                                change instanceof CatalogChange.DropTable || change instanceof CatalogChange.DropJob || change instanceof CatalogChange.DropIndex);
     }
 
     /** Waits until a follower may apply more commits. Never times out, and outlasts failed dumps. */

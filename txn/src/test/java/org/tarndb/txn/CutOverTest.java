@@ -1,0 +1,357 @@
+package org.tarndb.txn;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.ddl.TableAlteration;
+import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.JobWait;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.schema.SchemaEditor;
+import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.RowCursor;
+
+/** Fixed schedules of writers and DDL around the jobs that change a table. */
+@OnBothEngines
+class CutOverTest {
+    private static final JobSettings PAUSED = JobSettings.DEFAULT.withPaused(true);
+
+    private SimulatedFileSystem files = new SimulatedFileSystem();
+    private TestDatabase db;
+
+    @BeforeEach
+    void load() {
+        open();
+        ddl(schema -> schema.createTable(new TableSpec(
+                        Alteration.PARENT, List.of(Alteration.column("K", false)), List.of(0), "P_PKEY", List.of())))
+                .result();
+        commit(transaction -> LongStream.range(1, 8).forEach(key -> insert(transaction, Alteration.PARENT, key)));
+        commit(transaction -> LongStream.range(1, 5).forEach(id -> insert(transaction, id, id)));
+    }
+
+    private void open() {
+        db = TestDatabase.onFiles(
+                1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT.withStepRows(1), name -> false, Alteration.TABLE);
+    }
+
+    @AfterEach
+    void close() {
+        pass(100);
+        db.checkInvariants();
+        db.checkNoLeaks();
+        assertEquals(List.of(), db.database.confirmedVersion().catalog().tablesWithJobs());
+        db.close();
+    }
+
+    private Call<?> submit(Runnable action) {
+        Call<?> call = db.scheduler.actor("action").submit(action::run);
+        db.scheduler.runUntilIdle();
+        return call;
+    }
+
+    private void pass(long millis) {
+        for (long i = 0; i < millis; i += 5) {
+            db.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(5));
+            db.scheduler.runUntilIdle();
+        }
+    }
+
+    private Call<?> inTransaction(Consumer<Transaction> action) {
+        return submit(() -> {
+            Transaction transaction = db.begin();
+            try {
+                action.accept(transaction);
+                transaction.commit();
+            } finally {
+                transaction.rollback();
+            }
+        });
+    }
+
+    private void commit(Consumer<Transaction> action) {
+        inTransaction(action).result();
+    }
+
+    private static StatementBody<?> body(Consumer<SchemaEditor> ddl) {
+        return scope -> {
+            ddl.accept(scope.schema());
+            return 0;
+        };
+    }
+
+    private Call<?> ddl(Consumer<SchemaEditor> ddl) {
+        return inTransaction(transaction -> transaction.execute("DDL", Cancellation.never(), body(ddl)));
+    }
+
+    private Job start(Consumer<SchemaEditor> ddl, JobSettings settings) {
+        Job[] job = new Job[1];
+        commit(transaction -> job[0] = transaction.startJob("ALTER", Cancellation.never(), settings, body(ddl)));
+        return Objects.requireNonNull(job[0]);
+    }
+
+    private Call<?> provisionally(Transaction transaction, Consumer<SchemaEditor> ddl) {
+        return submit(() ->
+                transaction.executeProvisional("ALTER", Cancellation.never(), JobSettings.DEFAULT, status -> {}, body(ddl)));
+    }
+
+    /** Inserts a row of T in which A is ten times the ID, and C is 100 times the ID. */
+    private static void insert(Transaction transaction, long id, @Nullable Long b) {
+        insert(transaction, TestDatabase.T, id, 10 * id, b, 100 * id);
+    }
+
+    private static void insert(Transaction transaction, ObjectName name, @Nullable Object... values) {
+        transaction.execute("INSERT", Cancellation.never(), scope -> {
+            TableDef table = Objects.requireNonNull(scope.view().catalog().table(name));
+            scope.lockTarget(table, SearchPath.DEFAULT);
+            scope.rows().insert(table, table.layout().encode(Arrays.copyOf(values, table.columns().size())));
+            return 0;
+        });
+    }
+
+    private static List<Object> column(ReadView view, int ordinal) {
+        TableDef table = Objects.requireNonNull(view.catalog().table(TestDatabase.T));
+        List<Object> values = new ArrayList<>();
+        for (RowCursor rows = view.table(table).scan(KeyRange.all(), false); rows.next(); ) {
+            values.add(table.layout().get(rows.row(), ordinal));
+        }
+        return values;
+    }
+
+    private void assertB(long... expected) {
+        assertEquals(LongStream.of(expected).boxed().toList(), column(db.database.confirmed(), Alteration.B));
+    }
+
+    private static ErrorCode codeOf(Call<?> call) {
+        return call.failure(TarnException.class).code();
+    }
+
+    @Test
+    void waitsForOpenWriterAndLetsOthersPass() {
+        Transaction idle = db.begin();
+        submit(() -> insert(idle, 5, 5L)).result();
+        pass(50);
+        Job job = start(Alteration.DIVIDE_B::apply, JobSettings.DEFAULT);
+        pass(20);
+        assertEquals(JobWait.Reason.LOCK, job.status().waitReason());
+        commit(transaction -> insert(transaction, 6, 6L));
+
+        submit(idle::commit).result();
+        assertEquals(JobPhase.DONE, job.status().phase());
+        assertB(49, 24, 16, 12, 9, 8);
+    }
+
+    @Test
+    void keepsOldVersionForReadersAndRejectsTheirWrites() {
+        Transaction reader = db.database.begin(IsolationLevel.REPEATABLE_READ, false);
+        ReadView before = reader.view();
+        assertEquals(JobPhase.DONE, start(Alteration.REVERSE_KEY::apply, JobSettings.DEFAULT).status().phase());
+        assertB(4, 3, 2, 1);
+        assertEquals(List.of(10L, 20L, 30L, 40L), column(before, Alteration.A));
+        assertEquals("40001", codeOf(submit(() -> insert(reader, 5, 5L))).sqlState());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DIVIDE_B, 0, 22012", "NOT_NULL_B, , 23502", "CHECK_B, 77, 23514", "REFERENCE_B, 77, 23503"})
+    void failsForOldRowButRejectsNewOne(Alteration change, @Nullable Long bad, String state) {
+        TableDef before = db.table();
+        commit(transaction -> insert(transaction, 9, bad));
+        Job failed = start(change::apply, JobSettings.DEFAULT);
+        TarnException error = Objects.requireNonNull(failed.status().failure());
+        assertEquals(state, error.code().sqlState());
+        assertTrue(String.valueOf(error.detail()).contains("(A) = (90)"), error::getMessage);
+        assertTrue(db.table().hasSameDefinition(before));
+        assertEquals(before.indexes(), db.table().storedIndexes());
+
+        // The open transaction keeps the job from ending, and has written its row before the job began.
+        commit(transaction -> transaction.execute("DELETE", Cancellation.never(), scope -> {
+            byte[] key = db.key(90);
+            return TestRows.delete(scope.rows(), db.table(), key, scope.view().table(db.table()).get(key));
+        }));
+        Transaction early = db.begin();
+        submit(() -> insert(early, 8, bad)).result();
+        pass(50);
+        Job job = start(change::apply, JobSettings.DEFAULT);
+        pass(20);
+        assertEquals(state, codeOf(inTransaction(late -> insert(late, 7, bad))).sqlState());
+        assertEquals(state, codeOf(submit(early::commit)).sqlState());
+        assertEquals(JobPhase.DONE, job.status().phase());
+    }
+
+    @Test
+    void rejectsOtherDdlAndEndsWithItsTable() {
+        Job job = start(Alteration.DIVIDE_B::apply, PAUSED);
+        for (Alteration other : Alteration.values()) {
+            assertEquals(ErrorCode.OBJECT_IN_USE, codeOf(ddl(other::apply)), other::name);
+        }
+        assertEquals(ErrorCode.OBJECT_IN_USE, codeOf(ddl(schema -> Drops.index(schema, new ObjectName("public", "T_B")))));
+        assertEquals(
+                ErrorCode.OBJECT_IN_USE,
+                codeOf(submit(() -> db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", false)))));
+        ddl(schema -> Drops.table(schema, db.table())).result();
+        assertEquals(JobPhase.CANCELED, job.status().phase());
+    }
+
+    @Test
+    void reservesNamesAndReferencedTable() {
+        Job job = start(
+                schema -> {
+                    Alteration.INDEX_E.apply(schema);
+                    Alteration.REFERENCE_B.apply(schema);
+                },
+                PAUSED);
+        TableDef parent = Objects.requireNonNull(db.database.confirmed().catalog().table(Alteration.PARENT));
+        assertEquals(
+                ErrorCode.OBJECT_IN_USE,
+                codeOf(ddl(schema -> schema.createTable(new TableSpec(
+                        new ObjectName("public", "T_E"), parent.columns(), List.of(), "", List.of())))));
+        assertEquals(
+                ErrorCode.OBJECT_IN_USE,
+                codeOf(ddl(schema -> schema.alterTable(parent, new TableAlteration.AddColumn(Alteration.column("X", true), null)))));
+        submit(job::resume);
+        assertEquals(JobPhase.DONE, job.status().phase());
+    }
+
+    @Test
+    void neverDeadlocksWriterOfTwoTables() {
+        Transaction writer = db.begin();
+        submit(() -> insert(writer, Alteration.PARENT, 20L)).result();
+        Job job = start(Alteration.REFERENCE_B::apply, JobSettings.DEFAULT);
+        assertEquals(JobWait.Reason.LOCK, job.status().waitReason());
+        Call<?> insert = submit(() -> insert(writer, 5, 20L));
+        assertTrue(insert.isBlocked());
+        pass(50);
+        insert.result();
+        submit(writer::commit).result();
+        assertEquals(JobPhase.DONE, job.status().phase());
+    }
+
+    @Test
+    void completesAfterTruncation() {
+        Job job = start(Alteration.NEW_KEY::apply, PAUSED);
+        ddl(schema -> schema.truncate(List.of(db.table()))).result();
+        commit(transaction -> insert(transaction, 5, 5L));
+        submit(job::resume);
+        assertEquals(JobPhase.DONE, job.status().phase());
+        assertB(5);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DIVIDE_B", "REVERSE_KEY", "REFERENCE_B"})
+    void staysPausedAcrossCrash(Alteration change) {
+        start(change::apply, PAUSED);
+        commit(transaction -> insert(transaction, 5, 5L));
+        crash();
+        Job job = Objects.requireNonNull(db.database.jobs().find(db.database.jobs().statuses().stream()
+                .map(status -> new ObjectName("public", status.indexName()))
+                .findFirst()
+                .orElseThrow()));
+        assertEquals(JobPhase.PAUSED, job.status().phase());
+        submit(() -> job.alter(settings -> settings.withPaused(false), Cancellation.never())).result();
+        assertEquals(JobPhase.DONE, job.status().phase());
+        assertEquals(5, column(db.database.confirmed(), Alteration.B).size());
+    }
+
+    private void crash() {
+        db.close();
+        files = files.crash(1);
+        open();
+        db.scheduler.runUntilIdle();
+    }
+
+    @Test
+    void admitsWritersUntilProvisionalCutOver() {
+        Transaction migration = db.begin();
+        for (Alteration change : List.of(Alteration.DIVIDE_B, Alteration.INDEX_E, Alteration.NOT_NULL_B)) {
+            provisionally(migration, change::apply).result();
+            commit(transaction -> insert(transaction, 5 + change.ordinal(), 7L));
+        }
+        assertB(1, 2, 3, 4, 7, 7, 7);
+
+        submit(() -> migration.cutOver(Cancellation.never())).result();
+        assertEquals(List.of(49L, 24L, 16L, 12L, 7L, 7L, 7L), column(migration.view(), Alteration.B));
+        assertEquals(ErrorCode.UNIQUE_VIOLATION, codeOf(submit(() -> insert(migration, TestDatabase.T, 1L, 11L, 1L, 1L, 7L))));
+        Call<?> waiting = inTransaction(transaction -> insert(transaction, 20, 20L));
+        assertTrue(waiting.isBlocked());
+        submit(migration::commit).result();
+        waiting.result();
+        assertB(49, 24, 16, 12, 7, 7, 7, 20);
+    }
+
+    @Test
+    void removesProvisionalJobAfterCrash() {
+        provisionally(db.begin(), Alteration.REFERENCE_B::apply).result();
+        assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, codeOf(inTransaction(transaction -> insert(transaction, 5, 77L))));
+        crash();
+        assertEquals(List.of(), db.table().foreignKeys());
+        commit(transaction -> insert(transaction, 5, 77L));
+    }
+
+    @Test
+    void failsCommitWhoseJobWasCanceled() {
+        Transaction migration = db.begin();
+        provisionally(migration, Alteration.NOT_NULL_B::apply).result();
+        Job first = Objects.requireNonNull(db.database.jobs().find(TestDatabase.T));
+        provisionally(migration, Alteration.INDEX_E::apply).result();
+        submit(() -> first.cancel("the test says so"));
+        commit(transaction -> insert(transaction, 5, null));
+        assertEquals("40001", codeOf(submit(migration::commit)).sqlState());
+        assertTrue(db.table().columns().get(Alteration.B).nullable());
+    }
+
+    @Test
+    void delaysNewDependentUntilDeferredDdlEnds() {
+        Transaction migration = db.begin();
+        provisionally(migration, schema -> schema.alterTable(db.table(), new TableAlteration.DropColumn(Alteration.ID, false)))
+                .result();
+        commit(transaction -> insert(transaction, 5, 5L));
+        Call<?> dependent = ddl(schema -> schema.lock(db.table(), LockMode.ACCESS_SHARE));
+        assertTrue(dependent.isBlocked());
+        submit(migration::rollback).result();
+        dependent.result();
+    }
+
+    @Test
+    void needsBlockingFormForWrittenTableOrLostKey() {
+        Transaction migration = db.begin();
+        assertNotNull(provisionally(migration, schema -> schema.alterTable(
+                        db.table(), new TableAlteration.ChangePrimaryKey(List.of(), "T_PKEY")))
+                .failure(BlockingRequiredException.class));
+        assertFalse(migration.hasChanges());
+        submit(() -> insert(migration, 5, 5L)).result();
+        assertNotNull(provisionally(migration, Alteration.DIVIDE_B::apply).failure(BlockingRequiredException.class));
+        submit(migration::commit).result();
+        assertB(1, 2, 3, 4, 5);
+    }
+}
