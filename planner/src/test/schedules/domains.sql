@@ -32,3 +32,17 @@ b: INSERT INTO t VALUES (0)
 a: ALTER DOMAIN d ADD CHECK (VALUE > 0)
 --> a: error 23514
 a: ROLLBACK
+
+-- A constraint waits for earlier writers and applies to later ones.
+a: CREATE DOMAIN d AS int; CREATE TABLE t (v d); INSERT INTO t VALUES (1)
+--> a: 1
+a: BEGIN; INSERT INTO t VALUES (2)
+--> a: 1
+b: BEGIN; ALTER DOMAIN d ADD CHECK (VALUE > 0)
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET v = v - 1
+--> a waits
+b: COMMIT
+--> a: error 23514

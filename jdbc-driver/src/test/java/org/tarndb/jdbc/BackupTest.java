@@ -43,6 +43,23 @@ class BackupTest {
                 "RESTORE FROM '" + temporary.resolve(location) + "' TO '" + temporary.resolve(target) + "'" + options);
     }
 
+    @Test
+    void restoresDomainFromBackupAndArchive() throws SQLException {
+        try (Connection connection = connect("db")) {
+            Sql.run(connection, "SET DATABASE archive '" + temporary.resolve("backups") + "'");
+            Sql.run(connection, "CREATE DOMAIN d AS int CHECK (VALUE > 0); CREATE TABLE t (v d)");
+            Sql.column(connection, "BACKUP TO '" + temporary.resolve("backups") + "'");
+            Sql.run(connection, "ALTER DOMAIN d SET NOT NULL");
+        }
+        try (Connection connection = connect("other")) {
+            restore(connection, "backups", "copy", "");
+        }
+        try (Connection copy = connect("copy")) {
+            Sql.assertState("23514", () -> Sql.run(copy, "INSERT INTO t VALUES (0)"));
+            Sql.assertState("23502", () -> Sql.run(copy, "INSERT INTO t VALUES (NULL)"));
+        }
+    }
+
     private static void load(Connection connection) throws SQLException {
         Sql.run(connection, "CREATE TABLE account (id INT PRIMARY KEY, amount INT NOT NULL, transfers INT NOT NULL)");
         Sql.run(connection, "CREATE INDEX by_amount ON account (amount)");

@@ -58,6 +58,18 @@ class ForkTest {
     }
 
     @Test
+    void domainsAreIndependent() throws SQLException {
+        run(template, "CREATE DOMAIN d AS int CONSTRAINT positive CHECK (VALUE > 0); CREATE TABLE u (v d)");
+        try (Connection fork = connect(";template=" + name)) {
+            run(template, "ALTER DOMAIN d DROP CONSTRAINT positive");
+            run(fork, "ALTER DOMAIN d SET NOT NULL");
+            assertEquals(2, run(template, "INSERT INTO u VALUES (0), (NULL)"));
+            assertState("23514", () -> run(fork, "INSERT INTO u VALUES (0)"));
+            assertState("23502", () -> run(fork, "INSERT INTO u VALUES (NULL)"));
+        }
+    }
+
+    @Test
     void omitsUncommittedChangesLocksAndTemporaryTables() throws SQLException {
         run(template, "CREATE TEMP TABLE scratch (id serial); INSERT INTO scratch DEFAULT VALUES");
         run(template, "BEGIN; DELETE FROM t");

@@ -126,6 +126,10 @@ class ClusterTest {
             assertFails("25006", cluster.address(leader), () -> cluster.run(follower, sql));
         }
         assertFails("42P01", "scratch", () -> cluster.run(follower, "TABLE scratch"));
+        cluster.run(leader, "CREATE DOMAIN d AS int; CREATE VIEW zero AS SELECT 0::d; ALTER TABLE m ALTER x TYPE d");
+        cluster.run(leader, "ALTER DOMAIN d ADD CONSTRAINT positive CHECK (VALUE > 0); ALTER DOMAIN d RENAME TO e");
+        assertEquals("e", cluster.run(follower, "SELECT pg_typeof(x) FROM m"));
+        assertFails("23514", "positive", () -> cluster.run(follower, "TABLE zero"));
         assertFails(
                 "42501", "cluster", () -> once(cluster.url(leader), "SET ROLE ann; SELECT tarn_cluster_transfer('a')"));
         cluster.run(leader, "BEGIN");

@@ -45,6 +45,7 @@ public final class BindContext {
     private final Cancellation cancellation;
     private final Coercer coercer;
     private final PrivilegeCollector privileges;
+    private final ExpressionDomains domains = new ExpressionDomains();
     private NameResolver names;
     private References references = new References();
     private @Nullable EvaluationContext statement;
@@ -91,6 +92,10 @@ public final class BindContext {
 
     public PrivilegeCollector privileges() {
         return privileges;
+    }
+
+    public ExpressionDomains domains() {
+        return domains;
     }
 
     public Coercer coercer() {

@@ -174,15 +174,14 @@ public final class ExpressionBinder {
         return name == null || expand(name, node).get(0).expr().type().equals(row.type()) ? null : name;
     }
 
-    private OutputColumn bindItem(Expression node, @Nullable ColumnDef target) {
-        if (target != null) {
-            return OutputColumn.of(target.name(), bindAssigned(node, target));
-        }
-        if (node instanceof ColumnReference reference) {
+    /** Binds a value with its label and domain. See {@link #bindAssigned} if it has a target. */
+    public OutputColumn bindItem(Expression node, @Nullable ColumnDef target) {
+        if (target == null && node instanceof ColumnReference reference) {
             return column(reference.name());
         }
-        Expr value = bindOperand(node);
-        return OutputColumn.of(ColumnLabels.of(node, subqueryLabels), value);
+        Expr value = target == null ? bindOperand(node) : bindAssigned(node, target);
+        return OutputColumn.of(target == null ? ColumnLabels.of(node, subqueryLabels) : target.name(), value)
+                .withDomain(context.domains().of(node));
     }
 
     List<OutputColumn> expand(@Nullable QualifiedName relation, Node node) {
@@ -232,12 +231,7 @@ public final class ExpressionBinder {
         return action.get(0).expr();
     }
 
-    /** Binds a subquery of at most one row as a row value. */
-    public Expr bindRow(Query query) {
-        return subquery(query).row();
-    }
-
-    BoundSubquery subquery(Query query) {
+    public BoundSubquery subquery(Query query) {
         BoundSubquery subquery = scope.subquery(query);
         if (subquery == null) {
             throw errorAt(query, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot use subquery in " + clause);

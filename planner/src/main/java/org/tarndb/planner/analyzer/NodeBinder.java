@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
@@ -77,12 +78,14 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     private final ExpressionBinder binder;
     private final BindContext context;
     private final Coercer coercer;
+    private final ExpressionDomains domains;
     private final ComparisonBinder comparisons;
 
     NodeBinder(ExpressionBinder binder, BindContext context) {
         this.binder = binder;
         this.context = context;
         this.coercer = context.coercer();
+        this.domains = context.domains();
         this.comparisons = new ComparisonBinder(binder, context);
     }
 
@@ -125,7 +128,15 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitColumnReference(ColumnReference node) {
-        return binder.column(node.name()).expr();
+        return reference(node, binder.column(node.name()));
+    }
+
+    private Expr reference(Expression node, OutputColumn column) {
+        return domains.set(node, column.domain(), column.expr());
+    }
+
+    private Expr withDomain(Expression node, String function, List<Expression> arguments, Expr call) {
+        return domains.set(node, domains.ofCall(function, arguments, call.type().kind()), call);
     }
 
     @Override
@@ -160,14 +171,21 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitBinaryExpression(BinaryExpression node) {
-        return call(node.operator(), node.left(), node.right());
+        return withDomain(
+                node,
+                node.operator(),
+                List.of(node.left(), node.right()),
+                call(node.operator(), node.left(), node.right()));
     }
 
     @Override
     public Expr visitCast(Cast node) {
         ColumnDef declared = TypeNames.declare(node.type(), context.names());
         Expr value = cast(node, declared.type());
-        return declared.domain() == null ? value : DomainBinder.check(value, declared.domain(), context);
+        DomainDef.Use domain = declared.domain();
+        boolean checked = Objects.equals(domain, domains.of(node.operand()));
+        return domains.set(
+                node, domain, domain == null || checked ? value : DomainBinder.check(value, domain, context));
     }
 
     private Expr cast(Cast node, SqlType type) {
@@ -194,15 +212,17 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     @Override
     public Expr visitCollate(Collate node) {
         Expr operand = binder.bind(node.operand());
-        return coercer.coerce(
-                operand, TypeNames.collate(operand.type(), node.ascii() ? Collation.C : Collation.EXPLICIT_DEFAULT));
+        SqlType type = TypeNames.collate(operand.type(), node.ascii() ? Collation.C : Collation.EXPLICIT_DEFAULT);
+        return domains.set(node, domains.of(node.operand()), coercer.coerce(operand, type));
     }
 
     @Override
     public Expr visitFunctionCall(FunctionCall node) {
         CallKind kind = CallKind.of(node);
         if (kind != null) {
-            return binder.nonScalarCall(node, kind);
+            List<Expression> arguments = new ArrayList<>(node.arguments());
+            node.withinGroup().forEach(key -> arguments.add(key.expression()));
+            return withDomain(node, context.functionName(node), arguments, binder.nonScalarCall(node, kind));
         }
         String name = context.functionName(node);
         if (name.equals("merge_action") && node.arguments().isEmpty()) {
@@ -210,7 +230,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         Expr result = name.equals("coalesce") && !node.arguments().isEmpty() ? coalesce(node) : scalarCall(name, node);
         CallKind.rejectAggregateClauses(node);
-        return result;
+        return withDomain(node, name, node.arguments(), result);
     }
 
     private Expr scalarCall(String function, FunctionCall node) {
@@ -226,14 +246,9 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             }
         }
         List<Expr> bound = binder.bindOperands(arguments);
-        if (function.equals("pg_typeof") && bound.size() == 1) {
-            OutputColumn value = arguments.get(0) instanceof ColumnReference column
-                    ? binder.column(column.name())
-                    : OutputColumn.of("", bound.get(0));
-            DomainDef.Use domain = value.column().domain();
-            if (domain != null) {
-                return coercer.coerce(Call.of("regtype", new Literal(SqlType.BIGINT, domain.oid())), SqlType.TEXT);
-            }
+        DomainDef.Use domain = function.equals("pg_typeof") && bound.size() == 1 ? domains.of(arguments.get(0)) : null;
+        if (domain != null) {
+            return coercer.coerce(Call.of("regtype", new Literal(SqlType.BIGINT, domain.oid())), SqlType.TEXT);
         }
         SqlType target = bound.size() == 1 && names.isEmpty() ? castTarget(function) : null;
         if (target != null && Casts.exists(bound.get(0).type(), target)) {
@@ -309,7 +324,14 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         List<Case.When> branches = IntStream.range(0, conditions.size())
                 .mapToObj(i -> new Case.When(conditions.get(i), unified.get(i + 1)))
                 .toList();
-        return new Case(branches, unified.get(0), unified.get(0).type());
+        DomainDef.Use domain = node.otherwise() == null
+                ? null
+                : ExpressionDomains.common(Stream.concat(
+                                Stream.of(node.otherwise()),
+                                node.branches().stream().map(CaseExpression.WhenClause::then))
+                        .map(domains::of));
+        return domains.set(
+                node, domain, new Case(branches, unified.get(0), unified.get(0).type()));
     }
 
     @Override
@@ -403,12 +425,15 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitScalarSubquery(ScalarSubquery node) {
-        return binder.singleColumnSubquery(node.query(), node).scalar();
+        Scope.BoundSubquery subquery = binder.singleColumnSubquery(node.query(), node);
+        return domains.set(node, subquery.columns().get(0).domain(), subquery.scalar());
     }
 
     @Override
     public Expr visitArraySubquery(ArraySubquery node) {
-        return binder.singleColumnSubquery(node.query(), node).array();
+        Scope.BoundSubquery subquery = binder.singleColumnSubquery(node.query(), node);
+        return domains.set(
+                node, ExpressionDomains.element(subquery.columns().get(0).domain(), true), subquery.array());
     }
 
     @Override
@@ -417,26 +442,30 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             throw errorAt(node, ErrorCode.INDETERMINATE_DATATYPE, "cannot determine type of empty array")
                     .withHint("Cast it to the desired type, as in ARRAY[]::integer[].");
         }
-        return context.call("array", coercer.unify("ARRAY", binder.bindOperands(node.values())));
+        return withDomain(
+                node,
+                "array",
+                node.values(),
+                context.call("array", coercer.unify("ARRAY", binder.bindOperands(node.values()))));
     }
 
     @Override
     public Expr visitSubscript(Subscript node) {
         Expr operand = subscripted(node.operand());
-        return context.call(
-                "[]",
-                List.of(
-                        operand,
-                        operand.type().kind() == TypeKind.ARRAY
-                                ? index(node.index(), 0)
-                                : binder.bindOperand(node.index())));
+        return operand.type().kind() == TypeKind.ARRAY
+                ? withDomain(
+                        node,
+                        "[]",
+                        List.of(node.operand()),
+                        context.call("[]", List.of(operand, index(node.index(), 0))))
+                : context.call("[]", List.of(operand, binder.bindOperand(node.index())));
     }
 
     @Override
     public Expr visitSlice(Slice node) {
-        return context.call(
-                "[:]",
-                List.of(subscripted(node.operand()), index(node.lower(), 0), index(node.upper(), Integer.MAX_VALUE)));
+        List<Expr> operands =
+                List.of(subscripted(node.operand()), index(node.lower(), 0), index(node.upper(), Integer.MAX_VALUE));
+        return withDomain(node, "[:]", List.of(node.operand()), context.call("[:]", operands));
     }
 
     private Expr subscripted(Expression node) {
@@ -467,7 +496,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (node.field() == null) {
             throw StatementErrors.unsupported("expanding a row outside a select list", node);
         }
-        return binder.fields(node).get(0).expr();
+        return reference(node, binder.fields(node).get(0));
     }
 
     @Override

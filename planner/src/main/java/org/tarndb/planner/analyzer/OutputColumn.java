@@ -2,20 +2,27 @@ package org.tarndb.planner.analyzer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.ColumnRef;
-import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.RowField;
+import org.tarndb.storage.catalog.DomainDef;
 
 /** A named value: an item of a select list, or a column that a FROM clause makes visible. */
 public record OutputColumn(Expr expr, ResultColumn column) {
     /** Creates a column that does not come from a table. */
     public static OutputColumn of(String label, Expr expr) {
-        return new OutputColumn(
-                expr,
-                new ResultColumn(label, label, expr.type(), expr.nullable(), null)
-                        .withDomain(expr instanceof DomainCheck cast ? cast.domain() : null));
+        return new OutputColumn(expr, new ResultColumn(label, label, expr.type(), expr.nullable(), null));
+    }
+
+    public DomainDef.@Nullable Use domain() {
+        return column.domain();
+    }
+
+    public OutputColumn withDomain(DomainDef.@Nullable Use domain) {
+        return new OutputColumn(expr, column.withDomain(domain));
     }
 
     /** Returns a reference to each column of a row, the first of which has the index {@code offset}. */
@@ -60,6 +67,10 @@ public record OutputColumn(Expr expr, ResultColumn column) {
                         column.table(),
                         column.autoIncrement(),
                         column.domain()));
+    }
+
+    public OutputColumn map(UnaryOperator<Expr> change) {
+        return withExpr(change.apply(expr));
     }
 
     /** Returns a column with the same name and origin that is computed by another expression. */

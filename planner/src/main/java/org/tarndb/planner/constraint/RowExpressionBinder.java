@@ -11,6 +11,7 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
@@ -54,8 +55,10 @@ public final class RowExpressionBinder {
             return method.apply(new ExpressionBinder(context, RowScope.of(table, null), description), node);
         } catch (TarnException e) {
             throw e.code() == ErrorCode.UNDEFINED_OBJECT
-                    ? e.withDetail(
-                            "An enum type is visible here only if the expression reads a column of that type, and a domain never is.")
+                    ? StatementErrors.unsupported(
+                            "naming a domain, or an enum type that no column in the expression has, in a table's "
+                                    + description,
+                            node)
                     : e;
         }
     }

@@ -96,6 +96,6 @@ public record DomainCheck(Expr operand, DomainDef.Use domain, List<Constraint> c
 
     @Override
     public String toString() {
-        return "CAST(" + operand + " AS " + domain.definition().name() + (domain.array() ? "[])" : ")");
+        return "CAST(" + operand + " AS " + domain + ")";
     }
 }

@@ -25,6 +25,7 @@ import org.tarndb.txn.TestStorage;
 /**
  * Runs the schedules of several connections in {@code src/test/schedules} on both engines and, in the extended tier, on
  * PostgreSQL, where {@code -Drecord=true} replaces the expected results. {@code -Dscripts=REGEX} selects files.
+ * Those named {@code tarn-*} cover deliberate differences; they run only on Tarn, and their results are written by hand.
  *
  * <p>An empty line separates schedules, each of which starts with an empty database. A step is a line with the name of
  * a connection, a colon, and statements separated by semicolons. The lines after it that start with {@code -->} show
@@ -37,6 +38,8 @@ class ScheduleScriptTest {
     static List<Path> scripts() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/test/schedules"))) {
             return files.filter(file -> file.getFileName().toString().matches(System.getProperty("scripts", ".*")))
+                    .filter(file -> !(ExternalPrograms.ENABLED
+                            && file.getFileName().toString().startsWith("tarn-")))
                     .sorted()
                     .toList();
         }

@@ -15,6 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem.Fault;
@@ -159,6 +161,32 @@ class SequenceCrashTest {
             assertEquals("[[7, 1, text]]", client.text("SELECT a, n, obj_description('v'::regclass) FROM v"));
             client.run("DROP TABLE t CASCADE");
             assertEquals(List.of(), List.copyOf(client.session().catalog().objects()));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CHECKPOINT", "SELECT 1"})
+    void recoversAlteredDomainInItsUsers(String between) {
+        SimulatedFileSystem files = runAndCrash(
+                new SimulatedFileSystem(),
+                "CREATE DOMAIN d AS int",
+                "CREATE DOMAIN e AS d",
+                "CREATE TABLE t (v e, list d[], n int)",
+                "INSERT INTO t VALUES (0)",
+                between,
+                "ALTER DOMAIN d ADD CHECK (VALUE > 0) NOT VALID",
+                "ALTER DOMAIN e SET DEFAULT 7",
+                "ALTER DOMAIN e RENAME TO f",
+                "BEGIN",
+                "DROP DOMAIN d CASCADE");
+        withDatabase(files, client -> {
+            client.run("INSERT INTO t DEFAULT VALUES");
+            assertEquals("[[0, f], [7, f]]", client.text("SELECT v, pg_typeof(v) FROM t ORDER BY v"));
+            for (String sql : List.of("INSERT INTO t VALUES (0)", "UPDATE t SET list = '{0}'")) {
+                assertEquals(
+                        ErrorCode.CHECK_VIOLATION,
+                        assertThrows(TarnException.class, () -> client.run(sql)).code());
+            }
         });
     }
 

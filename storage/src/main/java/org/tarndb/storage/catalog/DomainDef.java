@@ -38,6 +38,11 @@ public record DomainDef(
                     .toList();
         }
 
+        @Override
+        public String toString() {
+            return definition.name + (array ? "[]" : "");
+        }
+
         public boolean hasConstraints() {
             return chain().stream().anyMatch(use -> !use.definition.checks.isEmpty());
         }

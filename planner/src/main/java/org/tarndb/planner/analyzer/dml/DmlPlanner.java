@@ -36,6 +36,7 @@ import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -161,9 +162,15 @@ public final class DmlPlanner {
     private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
         List<@Nullable ColumnDef> columns = new ArrayList<>();
         target.ordinals(node.columns()).forEach(ordinal -> columns.add(target.column(ordinal)));
-        Plan source = planner.plan(query, columns).plan();
+        PlannedQuery planned = planner.plan(query, columns);
+        Plan source = planned.plan();
         List<SqlType> types = source.outputTypes();
-        actions = List.of(insertAction(node, types.size(), (i, column) -> scope.sourceColumn(i, types.get(i)), query));
+        actions = List.of(insertAction(
+                node,
+                types.size(),
+                (i, column) -> new OutputColumn(
+                        scope.sourceColumn(i, types.get(i)), planned.columns().get(i)),
+                query));
         return source instanceof WithSubPlans root ? root.input() : source;
     }
 
@@ -270,7 +277,7 @@ public final class DmlPlanner {
                     .binder(scope.forReturning(operation == Operation.MERGE), "RETURNING")
                     .bindSelectList(returningItems)
                     .stream()
-                    .map(column -> column.withExpr(scope.afterChange(column.expr())))
+                    .map(column -> column.map(scope::afterChange))
                     .toList();
         }
     }

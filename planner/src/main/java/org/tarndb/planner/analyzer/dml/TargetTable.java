@@ -29,10 +29,13 @@ import org.tarndb.planner.analyzer.DefaultBinder;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.Scope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.RowAssembler;
+import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.RowField;
@@ -62,14 +65,21 @@ public final class TargetTable {
             }
             if (column.isGenerated()) {
                 Expression node = new SqlParser().parseExpression(Objects.requireNonNull(column.defaultSql()));
-                generated.add(new ColumnValue(
+                generated.add(valueOf(
                         i,
                         context.inStoredSql(() -> new ExpressionBinder(
                                         context, RowScope.of(table, null), "column generation expressions")
-                                .bindAssigned(node, column))));
+                                .bindItem(node, column))));
             }
         }
         return new RowAssembler(table, generated, checks);
+    }
+
+    private ColumnValue valueOf(int ordinal, OutputColumn value) {
+        return new ColumnValue(
+                ordinal,
+                new RowExpr(value.expr()),
+                Objects.equals(value.domain(), column(ordinal).domain()));
     }
 
     ColumnDef column(int ordinal) {
@@ -115,7 +125,7 @@ public final class TargetTable {
         for (int i = 0; i < width; i++) {
             int ordinal = ordinals.get(i);
             ColumnDef column = column(ordinal);
-            Expr value = values.bind(i, column);
+            OutputColumn value = values.bind(i, column);
             if (value == null || (column.isIdentity() && overriding == Overriding.USER)) {
                 continue;
             }
@@ -126,7 +136,7 @@ public final class TargetTable {
                                 "cannot insert a non-DEFAULT value into column \"" + column.name() + "\"")
                         .withHint(column.isIdentity() ? "Use OVERRIDING SYSTEM VALUE to override." : null);
             }
-            row.put(ordinal, new ColumnValue(ordinal, value));
+            row.put(ordinal, valueOf(ordinal, value));
         }
         for (int i = 0; i < table.columns().size(); i++) {
             if (column(i).defaultSql() != null || (column(i).domain() != null)) {
@@ -139,33 +149,34 @@ public final class TargetTable {
     @FunctionalInterface
     interface ValueBinder {
         @Nullable
-        Expr bind(int index, ColumnDef column);
+        OutputColumn bind(int index, ColumnDef column);
     }
 
     /** Binds a SET clause. {@code placement} translates each bound expression to the numbering of the plan. */
     List<ColumnValue> updateValues(
             List<Assignment> assignments, ExpressionBinder binder, UnaryOperator<Expr> placement) {
         // Values are placed, and therefore evaluated, in column order.
-        SortedMap<Integer, Supplier<Expr>> row = new TreeMap<>();
+        SortedMap<Integer, Supplier<OutputColumn>> row = new TreeMap<>();
         for (Assignment assignment : assignments) {
             ValueBinder values = valuesOf(assignment, binder, placement);
             boolean placed = assignment.columns().size() > 1 && !(assignment.value() instanceof RowConstructor);
             for (int i = 0; i < assignment.columns().size(); i++) {
                 Identifier name = assignment.columns().get(i);
                 int ordinal = NameResolver.requireColumn(table, name);
-                Expr value = values.bind(i, column(ordinal));
+                OutputColumn value = values.bind(i, column(ordinal));
                 if (value != null && isAlwaysGenerated(column(ordinal))) {
                     throw errorAt(
                             name, ErrorCode.GENERATED_ALWAYS, "column \"" + name + "\" can only be updated to DEFAULT");
                 }
-                Expr assigned = value == null ? DefaultBinder.bind(column(ordinal), context) : value;
-                if (row.put(ordinal, () -> placed ? assigned : placement.apply(assigned)) != null) {
+                OutputColumn assigned =
+                        value == null ? OutputColumn.of("", DefaultBinder.bind(column(ordinal), context)) : value;
+                if (row.put(ordinal, () -> placed ? assigned : assigned.map(placement)) != null) {
                     throw errorAt(name, ErrorCode.SYNTAX_ERROR, "multiple assignments to same column \"" + name + "\"");
                 }
             }
         }
         return row.entrySet().stream()
-                .map(entry -> new ColumnValue(entry.getKey(), entry.getValue().get()))
+                .map(entry -> valueOf(entry.getKey(), entry.getValue().get()))
                 .toList();
     }
 
@@ -176,7 +187,8 @@ public final class TargetTable {
         if (assignment.value() instanceof RowConstructor row) {
             return valuesOf(row.values(), binder, UnaryOperator.identity());
         }
-        Expr row = placement.apply(binder.bindRow(((ScalarSubquery) assignment.value()).query()));
+        Scope.BoundSubquery subquery = binder.subquery(((ScalarSubquery) assignment.value()).query());
+        Expr row = placement.apply(subquery.row());
         if (Exprs.isVolatile(row)) { // Each field would run the subquery again.
             throw StatementErrors.unsupported(
                     "a volatile multiple-column subquery in MERGE or ON CONFLICT", assignment);
@@ -185,13 +197,15 @@ public final class TargetTable {
         if (fields.size() != assignment.columns().size()) {
             throw errorAt(assignment, ErrorCode.SYNTAX_ERROR, "number of columns does not match number of values");
         }
-        return (i, column) -> context.coercer().assign(fields.get(i), column, assignment);
+        return (i, column) -> new OutputColumn(
+                context.coercer().assign(fields.get(i), column, assignment),
+                subquery.columns().get(i));
     }
 
     static ValueBinder valuesOf(List<Expression> values, ExpressionBinder binder, UnaryOperator<Expr> placement) {
         return (i, column) -> values.get(i) instanceof DefaultValue
                 ? null
-                : placement.apply(binder.bindAssigned(values.get(i), column));
+                : binder.bindItem(values.get(i), column).map(placement);
     }
 
     private static boolean isAlwaysGenerated(ColumnDef column) {

@@ -222,6 +222,12 @@ final class CommonTableDefinition {
         materialized = Boolean.TRUE.equals(node.materialized()) || hasSideEffects;
     }
 
+    private static List<Object> declaredTypes(List<ResultColumn> columns) {
+        return columns.stream()
+                .<Object>map(column -> column.domain() == null ? column.type() : column.domain())
+                .toList();
+    }
+
     private int outerUses() {
         return environment.outer() == null ? 0 : environment.outer().uses();
     }
@@ -231,10 +237,11 @@ final class CommonTableDefinition {
         AnalyzedQuery seed = new QueryAnalyzer(inner).analyze(union.left());
         List<ResultColumn> columns = RowScope.rename(seed.columns(), node.columns()).stream()
                 .map(column -> ResultColumn.of(
-                        column.label(),
-                        Coercer.isUnknown(column.expr())
-                                ? SqlType.TEXT
-                                : column.expr().type()))
+                                column.label(),
+                                Coercer.isUnknown(column.expr())
+                                        ? SqlType.TEXT
+                                        : column.expr().type())
+                        .withDomain(column.domain()))
                 .toList();
         List<SqlType> types = columns.stream().map(ResultColumn::type).toList();
         int id = compilation.newWorkTableId();
@@ -247,12 +254,13 @@ final class CommonTableDefinition {
             return combined;
         }
         RelNode both = combined.input();
-        if (!Rels.types(both).equals(types)) {
+        List<Object> overall = declaredTypes(OutputColumn.columns(combined.columns()));
+        if (!overall.equals(declaredTypes(columns))) {
             throw errorAt(
                             node,
                             ErrorCode.DATATYPE_MISMATCH,
-                            "recursive query \"" + node.name() + "\" has types " + types
-                                    + " in non-recursive term but types " + Rels.types(both) + " overall")
+                            "recursive query \"" + node.name() + "\" has types " + declaredTypes(columns)
+                                    + " in non-recursive term but types " + overall + " overall")
                     .withHint("Cast the output of the non-recursive term to the correct type.");
         }
         return AnalyzedQuery.of(

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.tarndb.parser.SqlParser;
@@ -25,6 +26,7 @@ import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionDomains;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
@@ -248,7 +250,11 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 case RIGHT -> right.withExpr(unified.get(1));
                 default -> left.withExpr(unified.get(0));
             };
-            row.merge(left, right, merged, equalities.size());
+            row.merge(
+                    left,
+                    right,
+                    merged.withDomain(ExpressionDomains.common(Stream.of(left.domain(), right.domain()))),
+                    equalities.size());
             equalities.add(equality);
         }
         return Logical.and(equalities);

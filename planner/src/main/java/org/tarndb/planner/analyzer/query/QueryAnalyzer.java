@@ -26,6 +26,7 @@ import org.tarndb.parser.ast.query.SetOperation;
 import org.tarndb.parser.ast.query.Values;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.ExpressionDomains;
 import org.tarndb.planner.analyzer.LockClauses;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.QueryPlanner;
@@ -34,6 +35,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -139,7 +141,13 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
                 throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
             }
         }
-        List<ResultColumn> columns = unify("VALUES", rows, i -> "column" + (i + 1));
+        List<ResultColumn> columns = unify(
+                "VALUES",
+                rows,
+                i -> "column" + (i + 1),
+                i -> node.rows().stream()
+                        .map(row ->
+                                environment.context().domains().of(row.values().get(i))));
         return AnalyzedQuery.of(environment.compilation().values(rows), columns);
     }
 
@@ -159,7 +167,11 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
     }
 
     /** Converts each column of some rows to its common type, in place, and describes the columns. */
-    private List<ResultColumn> unify(String construct, List<List<Expr>> rows, IntFunction<String> labels) {
+    private List<ResultColumn> unify(
+            String construct,
+            List<List<Expr>> rows,
+            IntFunction<String> labels,
+            IntFunction<Stream<DomainDef.@Nullable Use>> domains) {
         List<ResultColumn> columns = new ArrayList<>();
         while (columns.size() < rows.get(0).size()) {
             environment.context().cancellation().throwIfCancelled();
@@ -171,7 +183,8 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
             }
             String label = labels.apply(column);
             columns.add(new ResultColumn(
-                    label, label, values.get(0).type(), values.stream().anyMatch(Expr::nullable), null));
+                            label, label, values.get(0).type(), values.stream().anyMatch(Expr::nullable), null)
+                    .withDomain(ExpressionDomains.common(domains.apply(column))));
         }
         return columns;
     }
@@ -218,8 +231,11 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
             }
             rows.add(new ArrayList<>(OutputColumn.exprs(operand.columns())));
         }
-        List<ResultColumn> columns =
-                unify(node.operator().name(), rows, i -> first.get(i).label());
+        List<ResultColumn> columns = unify(
+                node.operator().name(),
+                rows,
+                i -> first.get(i).label(),
+                i -> operands.stream().map(operand -> operand.columns().get(i).domain()));
         if (!node.all() || node.operator() != SetOperation.Operator.UNION) {
             rows.get(0).forEach(value -> coercer.comparable(value, node));
         }

@@ -75,8 +75,11 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
 
     private AnalyzedQuery scalar() {
         List<OutputColumn> columns = new ArrayList<>();
-        columns.add(OutputColumn.of(
-                alias(), environment.binder(new RowScope(), CLAUSE).bind(call(node.arguments()))));
+        columns.add(environment
+                .binder(new RowScope(), CLAUSE)
+                .bindItem(call(node.arguments()), null)
+                .map(environment.context().coercer()::resolve)
+                .withLabel(alias()));
         if (node.withOrdinality()) {
             columns.add(OutputColumn.of("ordinality", new Literal(SqlType.BIGINT, 1L)));
         }
@@ -102,7 +105,11 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
             calls.add(new FunctionScan.SetCall(bound.overload(), bound.arguments()));
             for (ResolvedCall.Column column : bound.overload().columns()) {
                 columns.add(ResultColumn.of(
-                        !zipped && column.name().equals(name) ? alias() : column.name(), column.type()));
+                                !zipped && column.name().equals(name) ? alias() : column.name(), column.type())
+                        .withDomain(environment
+                                .context()
+                                .domains()
+                                .ofCall(name, call.arguments(), column.type().kind())));
             }
         }
         if (node.withOrdinality()) {

@@ -80,9 +80,9 @@ final class ConstraintSpecs {
     }
 
     CheckDef check(TableConstraint.Check node, DdlContext ddl) {
-        CheckCondition.compile(node.condition(), table);
         BindContext context = ddl.newBindContext();
         new ExpressionBinder(context, RowScope.of(table, null), "check constraint").bindCondition(node.condition());
+        CheckCondition.compile(node.condition(), table);
         List<String> columns = RowExpressionService.columnNames(node.condition());
         return new CheckDef(
                 name(node.name(), columns.size() == 1 ? columns : List.of(), "check"),

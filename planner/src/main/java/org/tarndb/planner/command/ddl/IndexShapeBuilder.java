@@ -13,6 +13,8 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.statement.CreateIndex;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.constraint.RowExpressionBinder;
@@ -88,10 +90,20 @@ final class IndexShapeBuilder {
         if (key.expression() instanceof ColumnReference reference) {
             return new IndexColumn(ordinal(reference), key.descending(), nullsFirst);
         }
-        RowExpressionBinder binder = new RowExpressionBinder(table, "index expression", key.expression());
-        binder.coercer().fixLiterals(statement);
+        RowExpressionBinder binder = binder("index expression", key.expression());
         KeyPart.requireIndexable(binder.bind().expr().type());
         return new IndexColumn(compile(key.expression(), binder), key.descending(), nullsFirst);
+    }
+
+    /** Binds with the whole catalog first, which distinguishes a missing type from one that an index cannot name. */
+    private RowExpressionBinder binder(String description, Expression node) {
+        BindContext context = BindContext.of(
+                statement.session().services().catalog().catalog(),
+                statement.session().searchPath());
+        new ExpressionBinder(context, RowScope.of(table, null), description).bindOperand(node);
+        RowExpressionBinder binder = new RowExpressionBinder(table, description, node);
+        binder.coercer().fixLiterals(statement);
+        return binder;
     }
 
     private int ordinal(ColumnReference reference) {
@@ -127,8 +139,7 @@ final class IndexShapeBuilder {
     }
 
     private String predicate(Expression node) {
-        RowExpressionBinder binder = new RowExpressionBinder(table, "index predicate", node);
-        binder.coercer().fixLiterals(statement);
+        RowExpressionBinder binder = binder("index predicate", node);
         binder.bindCondition();
         return compile(node, binder);
     }

@@ -91,7 +91,10 @@ public final class RowAssembler {
         } else {
             row[ordinal] = assign(ordinal, column.value().evaluate(input, context), expr.type(), zone);
         }
-        if (!columns[ordinal].isGenerated()) { // A generated column holds a placeholder until the row is encoded.
+        // A generated column holds a placeholder until the row is encoded.
+        if (checks[ordinal] != null
+                && !column.hasDomain()
+                && (!columns[ordinal].isGenerated() || generated.contains(column))) {
             checkDomain(ordinal, row, context);
         }
     }
@@ -127,7 +130,6 @@ public final class RowAssembler {
     public byte[] encode(@Nullable Object[] values, EvaluationContext context) {
         for (ColumnValue column : generated) {
             assign(column, ordinal -> values[ordinal], values, context);
-            checkDomain(column.ordinal(), values, context);
         }
         long bytes = 0;
         for (int i = 0; i < values.length; i++) {

@@ -1,0 +1,10 @@
+CREATE DOMAIN d AS int;
+CREATE TABLE t (i int, v d);
+ALTER TABLE t ADD CHECK (i::d > 0);
+--> ERROR 0A000
+CREATE TABLE u (v d CHECK (v > 0::d));
+--> ERROR 0A000
+CREATE INDEX ON t ((i::d));
+--> ERROR 0A000
+CREATE INDEX ON t (i) WHERE v > 0::d;
+--> ERROR 0A000

@@ -1,0 +1,40 @@
+-- Unlike in PostgreSQL, a new constraint cannot miss the rows of a table that is being created.
+a: CREATE DOMAIN d AS int; CREATE DOMAIN e AS d
+a: BEGIN; CREATE TABLE t (v e); INSERT INTO t VALUES (0)
+--> a: 1
+b: ALTER DOMAIN d ADD CHECK (VALUE > 0)
+--> b waits
+a: COMMIT
+--> b: error 23514
+
+a: CREATE DOMAIN d AS int; CREATE DOMAIN e AS d
+a: BEGIN; ALTER DOMAIN d ADD CHECK (VALUE > 0)
+b: CREATE TABLE t (v e)
+--> b waits
+c: CREATE TABLE u AS SELECT 0::e
+--> c waits
+a: COMMIT
+--> b: 0
+--> c: error 23514
+b: INSERT INTO t VALUES (0)
+--> b: error 23514
+
+a: CREATE DOMAIN d AS int; CREATE TABLE t (v d); CREATE TABLE u (n int); INSERT INTO u VALUES (0)
+--> a: 1
+a: BEGIN; ALTER DOMAIN d ADD CHECK (VALUE > 0)
+b: INSERT INTO t SELECT n::d FROM u
+--> b waits
+c: ALTER TABLE u ALTER n TYPE d
+--> c waits
+a: COMMIT
+--> b: error 23514
+--> c: error 23514
+
+-- A copied value is not checked, so it must not come from a read snapshot that predates the constraint.
+a: CREATE DOMAIN d AS int; CREATE TABLE t (v d); CREATE TABLE u (v d); INSERT INTO t VALUES (0)
+--> a: 1
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE t
+--> b: [[0]]
+a: DELETE FROM t; ALTER DOMAIN d ADD CHECK (VALUE > 0)
+b: INSERT INTO u TABLE t
+--> b: error 40001
