@@ -98,3 +98,15 @@ UPDATE source SET i = '24 hours', f = '-0', j = '1.00', a = '{1.00}';
 --> COUNT 1
 SELECT i::text, f::text, j::text, a::text FROM copy;
 --> 24:00:00|-0|1.00|{1.00}
+
+-- A column list selects the oldest matching key, and its absence selects the primary key.
+CREATE TABLE late_key (a int UNIQUE);
+ALTER TABLE late_key ADD PRIMARY KEY (a);
+CREATE TABLE early_key (a int PRIMARY KEY);
+ALTER TABLE early_key ADD UNIQUE (a);
+-- @reopen
+CREATE TABLE bound (x int REFERENCES late_key (a), y int REFERENCES late_key, z int REFERENCES early_key (a));
+SELECT conname, conindid::regclass::text FROM pg_constraint WHERE conrelid = 'bound'::regclass;
+--> bound_x_fkey|late_key_a_key
+--> bound_y_fkey|late_key_pkey
+--> bound_z_fkey|early_key_pkey

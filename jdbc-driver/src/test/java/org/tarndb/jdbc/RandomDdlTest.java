@@ -39,8 +39,7 @@ class RandomDdlTest {
     /**
      * Statements with placeholders: {@code $n} is a new name, and {@code $s} a schema. The others choose an existing
      * table, relation, view, sequence, enum, domain, type or index. {@code $c} and {@code $k} are a column and a constraint of the
-     * latest table or relation. A primary key gets a new column, because a foreign key prefers it to an older
-     * unique key on the same columns, unlike in PostgreSQL.
+     * latest table or relation. {@code $R} and {@code $C} repeat the latest relation and column.
      */
     private static final List<String> TEMPLATES = """
             CREATE SCHEMA $n
@@ -69,6 +68,10 @@ class RandomDdlTest {
             ALTER TABLE $t ADD CONSTRAINT $n CHECK (1 > 0) NOT VALID
             ALTER TABLE $t ADD CONSTRAINT $n UNIQUE ($c)
             ALTER TABLE $t ADD $n int PRIMARY KEY
+            ALTER TABLE $t ADD CONSTRAINT $n PRIMARY KEY ($c)
+            ALTER TABLE $t ADD CONSTRAINT $n UNIQUE ($c); ALTER TABLE $R ADD PRIMARY KEY ($C)
+            ALTER TABLE $t ADD CONSTRAINT $n UNIQUE ($c); ALTER TABLE $R ADD PRIMARY KEY ($C), ADD $n int REFERENCES $R
+            ALTER TABLE $t ADD UNIQUE ($c); ALTER TABLE $R ADD PRIMARY KEY ($C); ALTER TABLE $R ADD $n int REFERENCES $R ($C)
             ALTER TABLE $t ADD CONSTRAINT $n FOREIGN KEY ($c) REFERENCES $t ($c)
             ALTER TABLE $t ADD CONSTRAINT $n FOREIGN KEY ($c) REFERENCES $t
             ALTER TABLE $t ALTER $c DROP DEFAULT
@@ -166,15 +169,14 @@ class RandomDdlTest {
         String outcome = execute(tarn, sql);
         history.append(sql).append("; -- ").append(outcome).append('\n');
         assertFalse(outcome.startsWith("XX"), history::toString);
-        if (postgres == null || outcome.startsWith("0A000")) {
+        if (postgres == null) {
             return outcome.equals("ok");
         }
-        String expected = execute(postgres, sql);
-        if (sql.contains("DROP ")) {
-            assertEquals(expected, outcome, history::toString);
-        } else {
-            assertEquals(expected.startsWith("ok"), outcome.startsWith("ok"), () -> history + expected);
+        if (outcome.startsWith("0A000") && sql.contains("DROP ")) {
+            return false; // Unlike in PostgreSQL, a table must keep a column.
         }
+        String expected = execute(postgres, sql);
+        assertEquals(expected, outcome, history::toString);
         if (outcome.equals("ok")) {
             assertSame(describe(postgres), describe(tarn));
         }
@@ -227,6 +229,7 @@ class RandomDdlTest {
         StringBuilder sql = new StringBuilder();
         Matcher placeholder = Pattern.compile("\\$(\\w)").matcher(template);
         String relation = "";
+        String column = "";
         while (placeholder.find()) {
             List<String> choices = switch (placeholder.group(1)) {
                 case "n" -> List.of("n" + ++names);
@@ -236,6 +239,7 @@ class RandomDdlTest {
                 case "t" -> query(tarn, RELATIONS + "('r')");
                 case "r" -> query(tarn, RELATIONS + "('r', 'v')");
                 case "R" -> List.of(relation);
+                case "C" -> List.of(column);
                 case "v" -> query(tarn, RELATIONS + "('v')");
                 case "q" -> query(tarn, RELATIONS + "('S')");
                 case "i" -> query(tarn, RELATIONS + "('i')");
@@ -255,6 +259,7 @@ class RandomDdlTest {
             }
             String choice = choices.stream().sorted().toList().get(random.nextInt(choices.size()));
             relation = placeholder.group(1).matches("[tr]") ? choice : relation;
+            column = placeholder.group(1).equals("c") ? choice : column;
             placeholder.appendReplacement(sql, choice);
         }
         return placeholder.appendTail(sql).toString();

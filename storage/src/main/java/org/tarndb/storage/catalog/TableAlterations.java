@@ -180,8 +180,12 @@ public final class TableAlterations {
      */
     public static TableDef afterRewrite(
             TableDef table, List<ColumnDef> columns, List<Integer> primaryKey, String primaryKeyName) {
-        return table.toBuilder()
-                .columns(columns)
+        TableDef.Builder builder = table.toBuilder();
+        if (!table.hasPrimaryKey() && !primaryKey.isEmpty()) {
+            builder.lastIndexBeforeKey(
+                    table.indexes().stream().map(IndexDef::id).reduce(0L, Math::max));
+        }
+        return builder.columns(columns)
                 .primaryKey(primaryKey, primaryKeyName)
                 .schemas(table.schemas()
                         .afterRewrite(columns.stream().map(ColumnDef::type).toList()))

@@ -5,11 +5,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
@@ -31,6 +33,7 @@ public final class TableDef implements SchemaObject {
     private final List<ColumnDef> columns;
     private final List<Integer> primaryKey;
     private final String primaryKeyName;
+    private final long lastIndexBeforeKey;
     private final List<IndexDef> indexes;
     private final SortedMap<String, String> options;
     private final List<CheckDef> checks;
@@ -66,6 +69,7 @@ public final class TableDef implements SchemaObject {
         this.columns = List.copyOf(builder.columns);
         this.primaryKey = List.copyOf(builder.primaryKey);
         this.primaryKeyName = builder.primaryKeyName;
+        this.lastIndexBeforeKey = builder.lastIndexBeforeKey;
         this.indexes = List.copyOf(builder.indexes);
         this.options = Collections.unmodifiableSortedMap(new TreeMap<>(builder.options));
         this.checks = List.copyOf(builder.checks);
@@ -92,6 +96,7 @@ public final class TableDef implements SchemaObject {
                 .checks(checks)
                 .foreignKeys(foreignKeys)
                 .droppedColumnNumbers(droppedColumnNumbers)
+                .lastIndexBeforeKey(lastIndexBeforeKey)
                 .schemas(schemas);
     }
 
@@ -283,6 +288,26 @@ public final class TableDef implements SchemaObject {
     /** Formats a row key for messages: {@code (id) = (7)}, or {@code number 7} for a hidden row ID. */
     public String describeKey(byte[] rowKey) {
         return hasPrimaryKey() ? IndexEntries.describe(this, keyCodec, rowKey) : "number " + keyCodec.decode(rowKey)[0];
+    }
+
+    /** Returns the unique indexes that a foreign key to these columns can reference, if they are active. */
+    public List<IndexDef> uniqueIndexesOn(List<Integer> ordinals) {
+        return indexes.stream()
+                .filter(index -> index.unique()
+                        && index.shape().predicate() == null
+                        && index.columns().size() == ordinals.size()
+                        && index.columns().stream()
+                                .map(IndexColumn::ordinal)
+                                .collect(Collectors.toSet())
+                                .equals(Set.copyOf(ordinals)))
+                .toList();
+    }
+
+    /** Returns the active unique indexes that are older than the primary key and have its columns. */
+    public List<IndexDef> indexesBeforeKey() {
+        return uniqueIndexesOn(primaryKey).stream()
+                .filter(index -> index.isActive() && index.id() <= lastIndexBeforeKey)
+                .toList();
     }
 
     /** Returns the primary key in the form of an index, whose ID is {@link ForeignKeyDef#PRIMARY_KEY}. */
@@ -481,7 +506,8 @@ public final class TableDef implements SchemaObject {
             @Stored(12) int lastColumnId,
             @Stored(13) List<Integer> columnIds,
             @Stored(14) SortedMap<Integer, byte[]> missingValues,
-            @Stored(15) List<RowSchemas.OldSchema> oldSchemas)
+            @Stored(15) List<RowSchemas.OldSchema> oldSchemas,
+            @Stored(20) long lastIndexBeforeKey)
             implements Supplier<TableDef> {
         StoredTable(TableDef table) {
             this(
@@ -499,7 +525,8 @@ public final class TableDef implements SchemaObject {
                     table.lastColumnId(),
                     table.schemas.columns().stream().map(RowSchemas.Column::id).toList(),
                     new TreeMap<>(),
-                    table.schemas.oldSchemas());
+                    table.schemas.oldSchemas(),
+                    table.lastIndexBeforeKey);
             for (RowSchemas.Column column : table.schemas.columns()) {
                 Object value = column.missingValue();
                 if (value != null) {
@@ -528,6 +555,7 @@ public final class TableDef implements SchemaObject {
                     .checks(checks)
                     .foreignKeys(foreignKeys)
                     .droppedColumnNumbers(droppedColumnNumbers)
+                    .lastIndexBeforeKey(lastIndexBeforeKey)
                     .schemas(new RowSchemas(schemaId, lastColumnId, current, oldSchemas))
                     .build();
         }
@@ -540,6 +568,7 @@ public final class TableDef implements SchemaObject {
         private List<ColumnDef> columns = List.of();
         private List<Integer> primaryKey = List.of();
         private String primaryKeyName = "";
+        private long lastIndexBeforeKey;
         private List<IndexDef> indexes = List.of();
         private SortedMap<String, String> options = Collections.emptySortedMap();
         private List<CheckDef> checks = List.of();
@@ -570,6 +599,12 @@ public final class TableDef implements SchemaObject {
         public Builder primaryKey(List<Integer> ordinals, String constraintName) {
             primaryKey = ordinals;
             primaryKeyName = constraintName;
+            return this;
+        }
+
+        /** Sets the highest ID of the indexes that existed when the primary key was added. */
+        Builder lastIndexBeforeKey(long indexId) {
+            lastIndexBeforeKey = indexId;
             return this;
         }
 

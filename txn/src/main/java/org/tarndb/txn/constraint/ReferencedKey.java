@@ -24,7 +24,7 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
     /**
      * Resolves and validates the target of a foreign key.
      *
-     * @throws TarnException UNDEFINED_TABLE, UNDEFINED_COLUMN, INVALID_FOREIGN_KEY or OBJECT_NOT_IN_STATE
+     * @throws TarnException UNDEFINED_TABLE, UNDEFINED_COLUMN, UNDEFINED_OBJECT, INVALID_FOREIGN_KEY or OBJECT_NOT_IN_STATE
      */
     public static ReferencedKey find(Catalog catalog, TableDef referencing, ForeignKeySpec spec) {
         TableDef table = catalog.table(spec.referencedTable());
@@ -48,7 +48,10 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
         }
         List<Integer> key = table.primaryKey();
         long indexId = ForeignKeyDef.PRIMARY_KEY;
-        if (!haveSameColumns(key, referenced)) {
+        // As in PostgreSQL, a column list selects the oldest key.
+        if (!haveSameColumns(key, referenced)
+                || !(spec.referencedColumns().isEmpty()
+                        || table.indexesBeforeKey().isEmpty())) {
             IndexDef index = uniqueIndex(table, referenced, spec);
             indexId = index.id();
             key = ordinalsOf(index);
@@ -64,7 +67,9 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
 
     private static List<Integer> primaryKey(TableDef table, ForeignKeySpec spec) {
         if (!table.hasPrimaryKey()) {
-            throw invalid(spec, "There is no primary key for referenced table \"" + table.name() + "\".");
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_OBJECT,
+                    "there is no primary key for referenced table \"" + table.name() + "\"");
         }
         return table.primaryKey();
     }
@@ -85,16 +90,13 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
     }
 
     private static IndexDef uniqueIndex(TableDef table, List<Integer> referenced, ForeignKeySpec spec) {
-        boolean isBeingBuilt = false;
-        for (IndexDef index : table.indexes()) {
-            if (index.unique() && index.shape().predicate() == null && haveSameColumns(ordinalsOf(index), referenced)) {
-                if (index.isActive()) {
-                    return index;
-                }
-                isBeingBuilt = true;
+        List<IndexDef> candidates = table.uniqueIndexesOn(referenced);
+        for (IndexDef index : candidates) {
+            if (index.isActive()) {
+                return index;
             }
         }
-        if (isBeingBuilt) {
+        if (!candidates.isEmpty()) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE,
                             "unique index of table \"" + table.name() + "\" required by foreign key \"" + spec.name()

@@ -2,11 +2,13 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +57,11 @@ final class AlterTableExecutor {
     private final TableDef table;
     private final ColumnDefinitions columns;
 
-    private AlterTableExecutor(DdlContext ddl, TableDef table) {
+    /** The statement's remaining actions. The foreign keys of a new column are appended. */
+    private final Queue<AlterTableAction> pending;
+
+    private AlterTableExecutor(DdlContext ddl, TableDef table, Queue<AlterTableAction> pending) {
+        this.pending = pending;
         this.ddl = ddl;
         this.table = table;
         this.columns = new ColumnDefinitions(ddl, table.name());
@@ -71,14 +77,15 @@ final class AlterTableExecutor {
             return;
         }
         rejectChainedConversions(node);
-        for (AlterTableAction action : node.actions().stream()
+        Queue<AlterTableAction> pending = new ArrayDeque<>(node.actions().stream()
                 .sorted(Comparator.comparingInt(AlterTableExecutor::pass))
-                .toList()) {
+                .toList());
+        for (AlterTableAction action; (action = pending.poll()) != null; ) {
             SchemaObject current = Objects.requireNonNull(ddl.catalog().object(target.id()));
             if (action instanceof AlterTableAction.RenameColumn rename) {
                 renameColumn(ddl, current, rename);
             } else if (current instanceof TableDef table) {
-                new AlterTableExecutor(ddl, table).run(action);
+                new AlterTableExecutor(ddl, table, pending).run(action);
             } else {
                 throw errorAt(
                         action,
@@ -198,8 +205,12 @@ final class AlterTableExecutor {
                     .compile();
             using = new TableAlteration.Using(value.type(), row -> compiled.evaluate(current.layout(), row, context));
         }
-        if (column.domain() != null && column.domain().hasConstraints()) {
-            int ordinal = current.ordinalOf(column.name());
+        int ordinal = current.ordinalOf(column.name());
+        if (column.domain() != null
+                && column.domain().hasConstraints()
+                && (value != null
+                        || !column.domain()
+                                .equals(current.columns().get(ordinal).domain()))) {
             TableAlteration.Using source = using != null
                     ? using
                     : new TableAlteration.Using(
@@ -265,7 +276,15 @@ final class AlterTableExecutor {
             alter(new TableAlteration.AddColumn(column, missing));
         }
         ddl.renames().updateViews(table);
-        addConstraints(node.constraints(), false);
+        List<TableConstraint> keys = node.constraints().stream()
+                .filter(TableConstraint.ForeignKey.class::isInstance)
+                .toList();
+        addConstraints(
+                node.constraints().stream()
+                        .filter(other -> !keys.contains(other))
+                        .toList(),
+                false);
+        keys.forEach(key -> pending.add(new AlterTableAction.AddConstraint(key, false, key.position())));
     }
 
     private Expr bindDefault(ColumnDef column) {

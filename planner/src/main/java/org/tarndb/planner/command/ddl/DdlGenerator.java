@@ -64,7 +64,7 @@ public final class DdlGenerator {
     String createTable(TableDef table, List<ColumnDef> columns, List<String> checks) {
         StringJoiner elements = new StringJoiner(",\n    ", " (\n    ", "\n)");
         columns.forEach(column -> elements.add(column(table, column)));
-        if (table.hasPrimaryKey()) {
+        if (table.hasPrimaryKey() && table.indexesBeforeKey().isEmpty()) {
             elements.add(constraint(table.primaryKeyName()) + primaryKey(table));
         }
         checks.forEach(elements::add);
@@ -155,9 +155,11 @@ public final class DdlGenerator {
 
     String addForeignKey(TableDef table, ForeignKeyDef key) {
         TableDef parent = requireNonNull(catalog.table(key.referencedTableId()));
-
+        boolean listSelectsOtherKey =
+                key.referencesPrimaryKey() && !parent.indexesBeforeKey().isEmpty();
         return addConstraint(table, key.name()) + "FOREIGN KEY " + columns(table, key.columns())
-                + " REFERENCES " + name(parent) + " " + columns(parent, parent.referencedColumns(key))
+                + " REFERENCES " + name(parent)
+                + (listSelectsOtherKey ? "" : " " + columns(parent, parent.referencedColumns(key)))
                 + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate())
                 + (key.deferrable() ? " DEFERRABLE" : "") + (key.initiallyDeferred() ? " INITIALLY DEFERRED" : "")
                 + (key.isValidated() ? "" : key.isActive() ? " NOT VALID" : " ONLINE NOWAIT");
@@ -167,7 +169,7 @@ public final class DdlGenerator {
         return action == ReferentialAction.NO_ACTION ? "" : " ON " + event + " " + action.sql();
     }
 
-    private static String addConstraint(TableDef table, String name) {
+    static String addConstraint(TableDef table, String name) {
         return "ALTER TABLE " + name(table) + " ADD " + constraint(name);
     }
 

@@ -46,7 +46,7 @@ public final class DdlScript {
     final @Nullable Sequences sequences;
 
     private final Set<SchemaObject> objects;
-    private final Map<Long, String> creates = new HashMap<>();
+    private final Map<Long, List<String>> creates = new HashMap<>();
     /** The parts that have statements of their own, so that their dependencies do not delay their object. */
     private final Set<ObjectAddress> separate = new HashSet<>();
 
@@ -122,9 +122,9 @@ public final class DdlScript {
         return script.statements;
     }
 
-    /** Sets the statement that creates an object. It follows those of the objects that the object depends on. */
+    /** Adds a statement that creates an object. It follows those of the objects that the object depends on. */
     void create(SchemaObject object, String statement) {
-        creates.put(object.id(), statement);
+        creates.computeIfAbsent(object.id(), unused -> new ArrayList<>()).add(statement);
     }
 
     void add(Section section, String statement) {
@@ -196,7 +196,7 @@ public final class DdlScript {
                                     catalog.object(edge.referenced().id())))
                             .distinct())
                     .forEach(referenced -> addCreate(referenced, visited));
-            Stream.ofNullable(creates.get(object.id())).forEach(statements::add);
+            statements.addAll(creates.getOrDefault(object.id(), List.of()));
         }
     }
 

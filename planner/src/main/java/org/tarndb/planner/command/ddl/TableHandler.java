@@ -66,6 +66,12 @@ final class TableHandler extends ObjectHandler<TableDef> {
             }
         }
         script.create(table, script.ddl.createTable(table, columns, script.inlineChecks(table, table.checks())));
+        List<IndexDef> beforeKey = table.indexesBeforeKey();
+        if (!beforeKey.isEmpty()) {
+            beforeKey.forEach(index -> script.create(table, DdlGenerator.createIndex(table, index)));
+            script.create(
+                    table, DdlGenerator.addConstraint(table, table.primaryKeyName()) + DdlGenerator.primaryKey(table));
+        }
         if (!table.options().isEmpty()) {
             script.add(
                     DdlScript.Section.OPTIONS, "ALTER TABLE " + name + DdlGenerator.options(" SET ", table.options()));
@@ -77,7 +83,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
                 "COPY " + name + (stored.isEmpty() ? "" : " " + DdlGenerator.columnNames(stored.stream()))
                         + " FROM stdin");
         for (IndexDef index : table.indexes()) {
-            if (!index.isReplacement() && !index.isOwnedByForeignKey()) {
+            if (!index.isReplacement() && !index.isOwnedByForeignKey() && !beforeKey.contains(index)) {
                 script.addKey(ObjectAddress.index(index), index.isActive(), DdlGenerator.createIndex(table, index));
             }
         }
