@@ -97,6 +97,11 @@ public final class Catalog {
         return all;
     }
 
+    /** Returns the IDs of the objects that another catalog lacks or may define differently. Skips what both share. */
+    public List<Long> idsNotSharedWith(Catalog other) {
+        return graph.outlines().idsNotIn(other.graph.outlines());
+    }
+
     public @Nullable TableDef table(long id) {
         return object(id) instanceof TableDef table ? table : null;
     }

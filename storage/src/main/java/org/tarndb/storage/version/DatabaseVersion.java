@@ -1,8 +1,10 @@
 package org.tarndb.storage.version;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
@@ -214,6 +216,14 @@ public final class DatabaseVersion {
     /** Returns the IDs of the tables whose data may differ in another version, in time proportional to their number. */
     public List<Long> tablesNotSharedWith(DatabaseVersion other) {
         return tables.idsNotIn(other.tables);
+    }
+
+    /** Returns the IDs of the objects that may have been created, dropped, altered or written since a version. */
+    public Set<Long> changedSince(DatabaseVersion older) {
+        Set<Long> ids = new HashSet<>(tablesNotSharedWith(older));
+        ids.addAll(older.tablesNotSharedWith(this));
+        ids.addAll(catalog().idsNotSharedWith(older.catalog()));
+        return ids;
     }
 
     /** Returns a copy with the table's data added or replaced. */

@@ -33,7 +33,14 @@ public record NamedStore(TableDef table, @Nullable IndexEntries index, SortedSto
     /** Returns the stores of all tables and indexes, including indexes that are being built. */
     public static List<NamedStore> allOf(DatabaseVersion version) {
         List<NamedStore> stores = new ArrayList<>();
-        for (TableDef table : version.catalog().tables()) {
+        version.catalog().tables().forEach(table -> stores.addAll(of(version, table)));
+        return stores;
+    }
+
+    /** Returns the stores of one of the version's tables, or none for null. */
+    public static List<NamedStore> of(DatabaseVersion version, @Nullable TableDef table) {
+        List<NamedStore> stores = new ArrayList<>();
+        if (table != null) {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
             stores.add(new NamedStore(table, null, data.rows()));
             for (IndexEntries index : table.entries()) {

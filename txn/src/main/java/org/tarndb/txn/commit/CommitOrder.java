@@ -35,7 +35,7 @@ final class CommitOrder {
 
     private TransactionOutcomes outcomes;
     private long lastCsn;
-    private CommitPipeline.Limit limit = (before, after, rows) -> {};
+    private CommitPipeline.Limit limit = (before, after) -> {};
 
     private volatile long epoch;
     private volatile @Nullable LogPosition position;
@@ -120,7 +120,7 @@ final class CommitOrder {
         DatabaseVersion before = tip;
         DatabaseVersion changed = preparation.applyTo(before, guard);
         if (!preparation.isLocal()) {
-            limit.check(before, changed, preparation.writeSet());
+            limit.check(before, changed);
         }
         DatabaseVersion version = preparation.isLocal()
                 ? changed.withCsnsOf(before)

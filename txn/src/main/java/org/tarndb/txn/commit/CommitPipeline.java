@@ -23,7 +23,6 @@ import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
 import org.tarndb.txn.status.TransactionStatus;
-import org.tarndb.txn.view.WriteSet;
 
 /**
  * The total order of commits: the confirmed version, the tip, and the limbo between them. See the package documentation
@@ -293,7 +292,7 @@ public final class CommitPipeline implements Journal.Listener {
 
     /** A check that runs under the latch before a commit enters the limbo, and rejects it by throwing. */
     public interface Limit {
-        void check(DatabaseVersion before, DatabaseVersion after, WriteSet rows);
+        void check(DatabaseVersion before, DatabaseVersion after);
     }
 
     public void setLimit(Limit limit) {

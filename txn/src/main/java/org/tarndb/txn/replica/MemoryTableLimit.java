@@ -11,20 +11,32 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.memory.MemoryAccount;
-import org.tarndb.txn.view.WriteSet;
 
 /** The bound on the memory tables of a cluster, whose nodes cannot reject a commit once it is in the log. */
-record MemoryTableLimit(long limitBytes) implements CommitPipeline.Limit {
+final class MemoryTableLimit implements CommitPipeline.Limit {
+    private final long limitBytes;
+
+    /** The growth after which all tables are measured again. Guarded by the commit latch. */
+    private long allowanceBytes;
+
+    MemoryTableLimit(long limitBytes) {
+        this.limitBytes = limitBytes;
+    }
+
     /** Throws OUT_OF_MEMORY if a commit grows the memory tables, and they then exceed the limit. */
     @Override
-    public void check(DatabaseVersion before, DatabaseVersion after, WriteSet rows) {
-        boolean mayGrow = before.catalog() != after.catalog();
-        for (int i = 0; i < rows.tableCount() && !mayGrow; i++) {
-            TableDef table = after.catalog().table(rows.tableId(i));
-            mayGrow = sizeBytes(after, table) > sizeBytes(before, table);
+    public void check(DatabaseVersion before, DatabaseVersion after) {
+        long growth = 0;
+        for (long id : after.changedSince(before)) {
+            growth += sizeBytes(after, after.catalog().table(id))
+                    - sizeBytes(before, before.catalog().table(id));
         }
-        long bytes = mayGrow ? sizeBytes(after) : 0;
-        if (bytes > limitBytes && bytes > sizeBytes(before)) {
+        if (growth <= 0 || (allowanceBytes -= growth) >= 0) {
+            return;
+        }
+        long bytes = sizeBytes(after);
+        allowanceBytes = (limitBytes - bytes) / 2; // The other half covers indexes that outgrow their estimates.
+        if (bytes > limitBytes) {
             throw new TarnException(ErrorCode.OUT_OF_MEMORY, "memory tables exceed the memory limit")
                     .withDetail("The tables would need " + MemoryAccount.formatSize(bytes) + ", and the limit is "
                             + MemoryAccount.formatSize(limitBytes) + ".")

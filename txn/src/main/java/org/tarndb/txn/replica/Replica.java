@@ -79,7 +79,6 @@ public final class Replica {
 
         this.applied = pipeline.position();
         pipeline.stepDown(followerError(null));
-        pipeline.setLimit(new MemoryTableLimit(context.memory.limitBytes()));
     }
 
     /** Returns the position that a checkpoint would record now, or null if the node belongs to no cluster yet. */
@@ -195,6 +194,7 @@ public final class Replica {
                 stepDown(term - 1);
                 fragments.close();
             }
+            DatabaseVersion before = pipeline.confirmed();
             LogPosition position = previous.at(term, index);
             LogEntry entry = content == null ? null : LogEntry.decode(content);
             if (entry != null && content != null && followsOn(entry, term)) {
@@ -205,7 +205,7 @@ public final class Replica {
             pipeline.underLatch(() ->
                     pipeline.setPosition(fragments.sizeBytes() == 0 ? position : Objects.requireNonNull(position())));
             applied = position;
-            context.afterCommit();
+            context.afterCommitsSince(before, content == null ? 0 : content.length);
         } catch (RuntimeException | Error e) {
             applyDamage = damage();
             throwIfPresent(applyDamage);
@@ -296,6 +296,7 @@ public final class Replica {
                 if (term > spentTerm && term == position.term()) {
                     spentTerm = term;
                     journal.setQueue(new SendQueue(term, csn()));
+                    pipeline.setLimit(new MemoryTableLimit(context.memory.limitBytes()));
                     pipeline.promote(position.epoch());
                     TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
                 }

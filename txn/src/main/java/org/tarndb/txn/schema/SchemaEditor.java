@@ -325,12 +325,12 @@ public final class SchemaEditor {
 
     /** Throws OUT_OF_MEMORY if the table's runs, which are loaded after the commit, exceed the memory limit. */
     private void requireFitsInMemory(TableDef table) {
+        DatabaseVersion tip = statement.tip();
         SortedStore written = statement.changes().writeSet().changesOf(table.id());
         transaction.reserveMemory(StoreStatus.of(written).loadedBytes()
                 - written.heapBytes()
-                + NamedStore.allOf(statement.tip()).stream()
-                        .filter(named -> named.table().id() == table.id()
-                                && named.store().hasRuns())
+                + NamedStore.of(tip, tip.catalog().table(table.id())).stream()
+                        .filter(named -> named.store().hasRuns())
                         .mapToLong(named -> StoreStatus.of(named.store()).loadedBytes())
                         .sum());
     }

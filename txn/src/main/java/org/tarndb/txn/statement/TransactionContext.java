@@ -1,7 +1,6 @@
 package org.tarndb.txn.statement;
 
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -15,7 +14,9 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.lsm.WriteThrottle;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.store.StoreStatus;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.NamedStore;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
@@ -136,40 +137,39 @@ public final class TransactionContext {
         }
     }
 
-    /** Starts the background work that is due after commits of unknown size. */
-    public void afterCommit() {
-        afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
+    /** Starts the background work that is due after the commits that have followed a version. */
+    public void afterCommitsSince(DatabaseVersion before, long writtenBytes) {
+        DatabaseVersion after = pipeline.confirmed();
+        long bytes = writtenBytes;
+        for (long id : after.changedSince(before)) {
+            TableDef old = before.catalog().table(id);
+            TableDef table = after.catalog().table(id);
+            bytes += old != null && table != null && old.engine() != table.engine()
+                    ? MaintenanceScheduler.UNKNOWN_BYTES
+                    : Math.abs(sizeBytes(after, id) - sizeBytes(before, id));
+        }
+        afterCommit(bytes);
     }
 
-    /**
-     * Estimates how much a commit can change the size of the stores. Call before the commit, because that can drop them.
-     */
-    public long affectedBytes(Changes changes) {
-        long bytes = changes.writeSet().writtenBytes();
-        if (changes.catalogChanges().isEmpty() && !changes.writeSet().hasTruncations()) {
-            return bytes;
-        }
-        for (long tableId : changes.tableIds()) {
-            TableVersion table = Objects.requireNonNullElse(pipeline.tip().table(tableId), TableVersion.empty());
-            if (table.hasRuns()) {
-                return MaintenanceScheduler.UNKNOWN_BYTES;
-            }
-            bytes += table.rows().heapBytes();
-            for (IndexVersion index : table.indexes()) {
-                bytes += index.entries().heapBytes();
-            }
-        }
-        return bytes;
+    private static long sizeBytes(DatabaseVersion version, long tableId) {
+        return NamedStore.of(version, version.catalog().table(tableId)).stream()
+                .map(named -> StoreStatus.of(named.store()))
+                .mapToLong(status -> status.heapBytes() + status.diskBytes())
+                .sum();
     }
 
-    /** Starts the background work that is due after a commit with the specified {@link #affectedBytes}. */
-    public void afterCommit(Changes changes, long bytes) {
+    /** Starts the background work that is due after a commit. {@code before} is any version that precedes it. */
+    public void afterCommit(Changes changes, DatabaseVersion before) {
         if (!changes.builtIndexes().isEmpty()
                 && scheduler instanceof Checkpointer checkpointer
                 && changes.builtIndexes().values().stream().anyMatch(SortedStore::hasRuns)) {
             checkpointer.requestCheckpoint(); // Saves recovery from building the index again.
         }
-        afterCommit(bytes);
+        if (changes.catalogChanges().isEmpty() && !changes.writeSet().hasTruncations()) {
+            afterCommit(changes.writeSet().writtenBytes());
+        } else {
+            afterCommitsSince(before, changes.writeSet().writtenBytes());
+        }
     }
 
     private void afterCommit(long bytes) {
