@@ -249,6 +249,26 @@ a: CREATE INDEX ON t (n); UPDATE t SET n = run('REINDEX TABLE t')
 a: SELECT run('CREATE INDEX CONCURRENTLY ON t (n)')
 --> a: error 25001
 
+-- Nor may it alter a table that a caller is reading.
+a: CREATE TABLE t (id int PRIMARY KEY); CREATE TABLE u (n bigint); CREATE VIEW v AS TABLE t; INSERT INTO t VALUES (1)
+--> a: 1
+a: SELECT run('ALTER TABLE t ADD m int') FROM t
+--> a: error 55006
+a: SELECT run('TRUNCATE t') FROM v
+--> a: error 55006
+a: SELECT run('CREATE INDEX ON t (id)') FROM t FOR UPDATE
+--> a: error 55006
+a: INSERT INTO u SELECT run($$SELECT run('DROP TABLE t CASCADE')$$) WHERE EXISTS (TABLE t)
+--> a: error 55006
+a: CREATE TABLE copied AS SELECT run('ALTER TABLE t ADD m int') FROM t
+--> a: error 55006
+a: PREPARE p AS SELECT run('TRUNCATE t') FROM t; EXECUTE p
+--> a: error 55006
+a: SELECT run('ALTER TABLE u ADD m int'), run('COMMENT ON TABLE t IS NULL') FROM t
+--> a: [[0, 0]]
+a: SELECT run('TABLE t'), run('ALTER TABLE t ADD m int')
+--> a: [[1, 0]]
+
 -- Nested statements cannot control the transaction, and stable ones cannot write or lock.
 a: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, 10), (2, 20), (3, 30)
 --> a: 3

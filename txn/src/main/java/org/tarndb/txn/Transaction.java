@@ -3,6 +3,7 @@ package org.tarndb.txn;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -197,6 +198,17 @@ public final class Transaction {
         }
     }
 
+    /** Runs nested statements, which must not alter the tables that their callers use (rule N6). */
+    public <T> T whileUsing(LongPredicate tables, Supplier<T> statements) {
+        LongPredicate outer = state.tablesOfCallers;
+        state.tablesOfCallers = tables;
+        try {
+            return statements.get();
+        } finally {
+            state.tablesOfCallers = outer;
+        }
+    }
+
     private void suspendOuterStatement() {
         requireActive();
         if (running != null) {
@@ -358,14 +370,14 @@ public final class Transaction {
         LongAdder outcome = context.aborts;
         try {
             Changes changes = state.changes();
-            long affectedBytes = context.affectedBytes(changes);
+            DatabaseVersion before = context.pipeline.confirmed();
             PendingCommit commit = prepareAndFlush();
             boolean own = false;
             if (commit != null) {
                 own = commit.transactionId() == state.id();
                 awaitConfirmed(commit, own);
                 pin.close();
-                context.afterCommit(changes, affectedBytes);
+                context.afterCommit(changes, before);
             }
             if (registered && !own) {
                 context.pipeline.recordEmptyCommit(state.id());

@@ -3,6 +3,7 @@ package org.tarndb.planner.prepare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.command.ExplainPlan;
@@ -82,6 +83,11 @@ public record PlannedStatement(
     /** Returns the plan that accesses the database, which for COPY TO is its query. */
     public StatementPlan executable() {
         return plan instanceof ExportPlan export ? export.source() : plan;
+    }
+
+    public boolean usesTable(long id) {
+        return Stream.concat(targets.stream(), sources.stream())
+                .anyMatch(used -> used instanceof TableDef && used.id() == id);
     }
 
     private void collectAssumptions(@Nullable Plan node, ReadView view) {

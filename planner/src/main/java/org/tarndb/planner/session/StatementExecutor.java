@@ -577,7 +577,7 @@ final class StatementExecutor {
         @Override
         public Result execute(String sql, Parameters parameters) {
             joinTransaction();
-            return call(sql, parameters, Mode.NORMAL);
+            return transaction.current().whileUsing(caller::usesTable, () -> call(sql, parameters, Mode.NORMAL));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,9 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
@@ -90,7 +93,10 @@ record StatementPlanner(
             StatementPlan plan =
                     QueryPlanners.planQuery(node.query(), planners.create(path, scope.view(), types, running, needed));
             needed.result().check(running.session().services().authorizer());
-            needed.result().relationsIn(scope.view().catalog()).forEach(relation -> scope.lockSource(relation, path));
+            Collection<SchemaObject> sources =
+                    needed.result().relationsIn(scope.view().catalog());
+            sources.forEach(relation -> scope.lockSource(relation, path));
+            running.setTables(id -> sources.stream().anyMatch(used -> used instanceof TableDef && used.id() == id));
             return (QueryPlan) requirePlain(plan, node); // A view may have been replaced.
         });
     }

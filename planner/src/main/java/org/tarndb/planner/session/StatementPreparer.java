@@ -148,6 +148,7 @@ final class StatementPreparer {
         }
         session.identity().authorize(prepared.parsed().statement(), view);
         session.identity().authorize(planned.privileges());
+        context.setTables(planned::usesTable);
         return planned.executable();
     }
 }

@@ -376,10 +376,10 @@ public final class RunningStatement {
         return true;
     }
 
-    /** Throws OBJECT_IN_USE if an enclosing statement is changing a table or has checks pending for it (rule N6). */
+    /** Throws OBJECT_IN_USE if an enclosing statement is using a table or has checks pending for it (rule N6). */
     public void requireUnusedByOuter(long tableId) {
         StatementFrame frame = transaction.frame();
-        if (frame != null && frame.isUsedByOuter(tableId)) {
+        if (transaction.tablesOfCallers.test(tableId) || (frame != null && frame.isUsedByOuter(tableId))) {
             throw new TarnException(
                     ErrorCode.OBJECT_IN_USE,
                     "cannot alter a table that is being used by active queries in this session");

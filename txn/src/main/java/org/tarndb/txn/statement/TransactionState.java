@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -57,6 +58,9 @@ public final class TransactionState extends ActiveTransaction {
     private long statementCount;
     /** The innermost running statement, or null between statements. */
     private @Nullable StatementFrame frame;
+
+    /** The IDs of the tables that the callers of the running statement name. */
+    public LongPredicate tablesOfCallers = id -> false;
 
     private @Nullable SortFiles commitFiles;
 

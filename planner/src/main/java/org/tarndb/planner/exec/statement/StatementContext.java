@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
@@ -71,6 +72,8 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private boolean copyInputTaken;
     private int depth;
     private boolean inReadOnlyCall;
+    private @Nullable StatementContext caller;
+    private LongPredicate tables = id -> false;
     private @Nullable ReadView view;
 
     public StatementContext(
@@ -134,6 +137,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     /** Places this execution on the session's stack, above its caller if it has one. Throws STATEMENT_TOO_COMPLEX. */
     public void enter(@Nullable StatementContext caller, boolean readOnly) {
+        this.caller = caller;
         if (caller != null) {
             depth = caller.depth + 1;
             statementTime = caller.statementTime();
@@ -141,6 +145,15 @@ public final class StatementContext implements PooledContext, VersionResolver {
             view = readOnly ? caller.view : null;
             StackDepth.check(depth);
         }
+    }
+
+    public void setTables(LongPredicate ids) {
+        tables = ids;
+    }
+
+    /** Returns whether the plan of this statement or of one of its callers names a table. */
+    public boolean usesTable(long id) {
+        return tables.test(id) || (caller != null && caller.usesTable(id));
     }
 
     /** Returns whether this statement or one of its callers is a read-only nested statement. */
