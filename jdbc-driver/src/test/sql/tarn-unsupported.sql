@@ -115,3 +115,11 @@ ALTER TABLE wrapped RENAME a TO b;
 SET TIME ZONE 'Europe/Istanbul';
 SELECT to_char(TIMESTAMPTZ '2010-01-01', 'TZ');
 --> ERROR 0A000
+TABLE pg_cast;
+--> ERROR 0A000
+TABLE pg_operator;
+--> ERROR 0A000
+TABLE pg_opclass;
+--> ERROR 0A000
+TABLE pg_opfamily;
+--> ERROR 0A000

@@ -11,6 +11,8 @@ import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.NamedOid;
 
 /** The views of {@code pg_catalog}. This class defines those that describe the database as a whole. */
@@ -19,16 +21,12 @@ final class PgCatalog {
     private static final String EMPTY_VIEWS = """
             pg_auth_members: oid oid, roleid oid, member oid, grantor oid, admin_option bool, inherit_option bool,
                 set_option bool;
-            pg_cast: oid oid, castsource oid, casttarget oid, castfunc oid, castcontext text, castmethod text;
             pg_default_acl: oid oid, defaclrole oid, defaclnamespace oid, defaclobjtype text, defaclacl text[];
             pg_extension: oid oid, extname name, extowner oid, extnamespace oid, extrelocatable bool, extversion text;
             pg_foreign_table: ftrelid oid, ftserver oid, ftoptions text[];
             pg_inherits: inhrelid oid, inhparent oid, inhseqno int4, inhdetachpending bool;
             pg_matviews: schemaname name, matviewname name, matviewowner name, tablespace name, hasindexes bool,
                 ispopulated bool, definition text;
-            pg_opclass: oid oid, opcmethod oid, opcname name, opcnamespace oid, opcdefault bool;
-            pg_operator: oid oid, oprname name, oprnamespace oid;
-            pg_opfamily: oid oid, opfmethod oid, opfname name, opfnamespace oid;
             pg_partitioned_table: partrelid oid, partstrat text, partnatts int2, partdefid oid, partattrs int2vector;
             pg_policy: oid oid, polname name, polrelid oid, polcmd text, polpermissive bool, polroles oid[],
                 polqual text, polwithcheck text;
@@ -42,6 +40,14 @@ final class PgCatalog {
                 stxstattarget int2, stxkind text[];
             pg_trigger: oid oid, tgrelid oid, tgparentid oid, tgname name, tgfoid oid, tgtype int2, tgenabled text,
                 tgisinternal bool, tgconstrrelid oid, tgconstraint oid, tgdeferrable bool, tginitdeferred bool
+            """;
+
+    /** The views that would list built-in objects. Clients name them in branches that they never reach. */
+    private static final String UNREADABLE_VIEWS = """
+            pg_cast: oid oid, castsource oid, casttarget oid, castfunc oid;
+            pg_opclass: oid oid, opcname name;
+            pg_operator: oid oid, oprname name;
+            pg_opfamily: oid oid, opfname name
             """;
 
     static final Map<String, VirtualTable> VIEWS = new TreeMap<>();
@@ -133,9 +139,16 @@ final class PgCatalog {
         views.add(named("pg_language", "lanname", new NamedOid(12, "internal")));
         views.add(named("pg_tablespace", "spcname", new NamedOid(1663, "pg_default"))
                 .constants("spcowner oid=10, spcacl text[], spcoptions text[]"));
-        for (String definition : EMPTY_VIEWS.split(";", -1)) {
+        for (String definition : (EMPTY_VIEWS + ";" + UNREADABLE_VIEWS).split(";", -1)) {
             String[] parts = definition.strip().split(":", 2);
-            views.add(view(parts[0], scan -> Stream.empty()).constants(parts[1]));
+            views.add(view(parts[0], scan -> {
+                        if (UNREADABLE_VIEWS.contains(definition)) {
+                            throw new TarnException(
+                                    ErrorCode.FEATURE_NOT_SUPPORTED, "reading " + parts[0] + " is not supported");
+                        }
+                        return Stream.empty();
+                    })
+                    .constants(parts[1]));
         }
         return views;
     }
