@@ -50,7 +50,10 @@ public final class UserPath {
         Path absolute = path.toAbsolutePath().normalize();
         for (Path ancestor = absolute; ancestor != null; ancestor = ancestor.getParent()) {
             try {
-                return ancestor.toRealPath().resolve(ancestor.relativize(absolute));
+                // Testing only after a failure would mistake a file that has just been created for a broken link.
+                if (!Files.notExists(ancestor, LinkOption.NOFOLLOW_LINKS)) {
+                    return ancestor.toRealPath().resolve(ancestor.relativize(absolute));
+                }
             } catch (IOException e) {
                 if (!Files.notExists(ancestor, LinkOption.NOFOLLOW_LINKS)) {
                     return null;
