@@ -39,3 +39,8 @@ CHECK TABLE t;
 --> OK|fk|1|foreign key
 --> OK|fk|1|index
 --> OK|t|1|rows
+
+CREATE TABLE copied_with_option WITH (engine = nonsense) AS SELECT 1 AS a;
+--> ERROR 22023
+CREATE TABLE copied_with_option WITH (engine = memory) AS SELECT 1 AS a;
+--> COUNT 1

@@ -7,8 +7,8 @@ createTable
     ;
 
 createTableAs
-    : CREATE (temporary | UNLOGGED)? TABLE ifNotExists? qualifiedName identifierList? onCommit? AS query
-        (WITH NO? DATA)?
+    : CREATE (temporary | UNLOGGED)? TABLE ifNotExists? qualifiedName identifierList?
+        (WITH optionList | WITHOUT OIDS)? onCommit? tablespace? AS query (WITH NO? DATA)?
     ;
 
 tablespace

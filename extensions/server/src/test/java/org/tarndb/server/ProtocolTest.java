@@ -458,6 +458,19 @@ class ProtocolTest {
     }
 
     @Test
+    void listsCascadesInNotice() throws IOException {
+        client.query(
+                "CREATE TABLE a (n int); CREATE VIEW b AS TABLE a; CREATE VIEW c AS TABLE b; CREATE VIEW d AS TABLE c");
+        assertEquals("N(NOTICE) C(DROP VIEW) Z(I)", client.query("DROP VIEW c CASCADE"));
+        assertEquals("drop cascades to view d", client.error.get('M'));
+        client.query("CREATE VIEW c AS TABLE b; DROP TABLE a CASCADE");
+        assertEquals("drop cascades to 2 other objects", client.error.get('M'));
+        assertEquals("drop cascades to view b\ndrop cascades to view c", client.error.get('D'));
+        assertEquals(
+                "C(CREATE TABLE) C(DROP TABLE) Z(I)", client.query("CREATE TABLE a (n int); DROP TABLE a CASCADE"));
+    }
+
+    @Test
     void sendsNoticesAtRequestedLevel() throws IOException {
         assertEquals(
                 "N(NOTICE) C(CREATE TABLE) N(NOTICE) C(DROP TABLE) Z(I)",

@@ -111,12 +111,14 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitCreateTableAs(TarnParser.CreateTableAsContext context) {
+        requireDefault(context.tablespace());
         return new CreateTableAs(
                 name(context.qualifiedName()),
                 context.temporary() != null,
                 onCommit(context.onCommit()),
                 context.ifNotExists() != null,
                 builders.names.list(context.identifierList()),
+                storageOptions(context.optionList()),
                 builders.queries.query(context.query()),
                 context.NO() == null,
                 source.position(context));

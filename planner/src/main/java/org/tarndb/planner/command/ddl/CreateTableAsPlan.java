@@ -74,11 +74,12 @@ public final class CreateTableAsPlan implements CommandPlan {
         String primaryKeyName = new ConstraintNames(name, scope.view().catalog()).generate(List.of(), "pkey");
         TableDef table = scope.schema()
                 .createTable(new TableSpec(
-                        name,
-                        TableCommands.columnsOf(ddl, query.columns(), node.columns(), node),
-                        List.of(),
-                        primaryKeyName,
-                        List.of()));
+                                name,
+                                TableCommands.columnsOf(ddl, query.columns(), node.columns(), node),
+                                List.of(),
+                                primaryKeyName,
+                                List.of())
+                        .withOptions(TableCommands.validateOptions(node.options())));
         ddl.own(table);
         TableCommands.setOnCommit(ddl, table, node.onCommit());
         if (node.withData()) {

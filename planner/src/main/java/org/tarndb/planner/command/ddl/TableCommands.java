@@ -222,7 +222,7 @@ public final class TableCommands {
         return options;
     }
 
-    private static SortedMap<String, String> validateOptions(List<Option> nodes) {
+    static SortedMap<String, String> validateOptions(List<Option> nodes) {
         SortedMap<String, String> options = new TreeMap<>();
         parseOptions(nodes).forEach((option, value) -> {
             if (value != null) {
