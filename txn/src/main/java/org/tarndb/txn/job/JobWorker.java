@@ -16,6 +16,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.recovery.Checkpointer;
+import org.tarndb.txn.recovery.MaintenanceScheduler;
 
 /**
  * The body of a build's background thread. It runs the build's steps, waits for commits, retries work that was rolled
@@ -195,7 +196,7 @@ final class JobWorker implements Runnable {
             if (checkpointer != null) {
                 checkpointer.requestCheckpoint();
             }
-            context.transactions().afterCommit();
+            context.transactions().afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
         }
     }
 

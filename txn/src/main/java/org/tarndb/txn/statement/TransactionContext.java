@@ -172,7 +172,8 @@ public final class TransactionContext {
         }
     }
 
-    private void afterCommit(long bytes) {
+    /** Starts the background work that is due after commits of an estimated size. */
+    public void afterCommit(long bytes) {
         history.trim();
         if (scheduler != null) {
             scheduler.afterCommit(bytes);
