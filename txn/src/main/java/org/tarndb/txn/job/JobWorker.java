@@ -1,6 +1,7 @@
 package org.tarndb.txn.job;
 
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -17,6 +18,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.recovery.Checkpointer;
+import org.tarndb.txn.recovery.MaintenanceScheduler;
 
 /**
  * The body of a build's background thread. It runs the build's steps, waits for commits, retries work that was rolled
@@ -229,7 +231,7 @@ final class JobWorker implements Runnable {
             if (checkpointer != null) {
                 checkpointer.requestCheckpoint();
             }
-            context.transactions().afterCommit();
+            context.transactions().afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
         }
     }
 
@@ -479,6 +481,10 @@ final class JobWorker implements Runnable {
 
     /** Returns {@link StepOutcome.Retry} if a foreign key that was added after the activation depends on the index. */
     private StepOutcome prepareRemoval() {
+        TableDef current = build.tableIn(pipeline.tip());
+        if (current != null) { // The job itself may have filled the disk.
+            build.target().removalFrom(current).forEach(change -> context.transactions().releaseDiskReserveFor(Changes.ofCatalog(change)));
+        }
         try {
             return CatalogCommit.prepareIf(pipeline, tip -> {
                 TableDef table = build.tableIn(tip);
