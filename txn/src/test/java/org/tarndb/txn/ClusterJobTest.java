@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.EnumSet;
+import org.tarndb.storage.testkit.Actor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -169,6 +171,10 @@ class ClusterJobTest {
         return node.db.database.jobs().statuses();
     }
 
+    private static String describeJobs(Node node) {
+        return node.name + statuses(node).stream().map(job -> job.kind() + " " + job.phase() + " " + job.error()).toList();
+    }
+
     private static void tick(Node node) {
         node.db.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(110));
         node.db.scheduler.runUntilIdle();
@@ -198,7 +204,7 @@ class ClusterJobTest {
     /** Lets all jobs end, checks every node against the writes, and returns whether the change has taken effect. */
     private boolean finish() {
         for (int idle = 0, i = 0; idle < 3; i++) {
-            assertTrue(i < 1000, () -> cluster.nodes.stream().map(ClusterJobTest::statuses).toList().toString());
+            assertTrue(i < 200, () -> cluster.nodes.stream().map(ClusterJobTest::describeJobs).toList().toString());
             round();
             cluster.replicate();
             idle = cluster.nodes.stream().flatMap(node -> statuses(node).stream()).allMatch(JobStatus::isEnded)
@@ -238,14 +244,10 @@ class ClusterJobTest {
         node.db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
     }
 
-    private static void releaseJobs(Node node) {
-        node.db.scheduler.holdFutureActors(name -> false);
-        node.db.scheduler.background("tarn-build").release();
-    }
-
     @Test
     void cutsOverOnceMajorityHasFinished() {
-        for (Alteration change : Alteration.values()) {
+        // Only the leader validates a foreign key, so the followers have nothing to finish.
+        for (Alteration change : EnumSet.complementOf(EnumSet.of(Alteration.REFERENCE_B))) {
             load(List.of(change), change == Alteration.FILL_F);
             holdJobs(cluster.nodes.get(1));
             holdJobs(cluster.nodes.get(2));
@@ -254,19 +256,21 @@ class ClusterJobTest {
             cluster.settle();
             assertEquals(0, table(cluster.leader()).completedJobId(), change::toString);
 
-            releaseJobs(cluster.nodes.get(1));
+            cluster.nodes.forEach(node -> node.db.scheduler.holdFutureActors(name -> false));
+            Node slow = cluster.nodes.get(2);
+            Actor slowJob = slow.db.scheduler.background("tarn-build");
+            cluster.nodes.get(1).db.scheduler.background("tarn-build").release();
             for (int i = 0; i < 40; i++) {
                 insert();
                 round();
             }
             cluster.replicate();
-            Node slow = cluster.nodes.get(2);
             assertTrue(table(slow).completedJobId() != 0, change::toString);
             assertEquals(rows(cluster.leader()), rows(slow), change::toString);
-            releaseJobs(slow);
+            slowJob.release();
             assertTrue(finish());
             for (Node node : cluster.nodes) {
-                assertEquals(JobPhase.DONE, statuses(node).get(0).phase(), () -> change + ": " + statuses(node));
+                assertEquals(JobPhase.DONE, statuses(node).get(0).phase(), () -> change + ": " + describeJobs(node));
             }
         }
     }
@@ -284,12 +288,13 @@ class ClusterJobTest {
     private void changeLeaderAtEveryEntry(boolean provisional) {
         for (int rounds = 0; ; rounds += Sweep.count(3, 1)) {
             load(List.of(Alteration.GENERATE_D, Alteration.CHECK_B, Alteration.REFERENCE_B), true);
-            migrate(provisional);
+            Call<?> migration = migrate(provisional);
             for (int i = 0; i < rounds; i++) {
                 round();
             }
             if (table(cluster.leader()).completedJobId() != 0) {
                 assertTrue(rounds > 5);
+                finish();
                 return;
             }
             boolean registered = !table(cluster.leader()).jobs().isEmpty();
@@ -297,6 +302,7 @@ class ClusterJobTest {
             cluster.leader().stepDown();
             cluster.elect(rounds % 3);
             assertEquals(registered && !provisional, finish(), "after " + rounds + " entries");
+            assertEquals(registered && !provisional, migration.failure() == null);
         }
     }
 
@@ -324,6 +330,8 @@ class ClusterJobTest {
         boolean provisional = random.nextInt(4) == 0;
         Call<?> migration = migrate(provisional);
         for (int i = 0; i < 120; i++) {
+            migration.failure();
+            outcomes.values().forEach(Call::failure);
             int index = random.nextInt(3);
             Node node = cluster.nodes.get(index);
             switch (random.nextInt(provisional ? 40 : 24)) {
@@ -358,6 +366,6 @@ class ClusterJobTest {
             }
         }
         boolean changed = finish();
-        assertTrue(changed || !migration.isDone() || migration.failure() != null, "the change was acknowledged");
+        assertTrue(migration.failure() != null || !migration.isDone() || changed, "the change was acknowledged");
     }
 }

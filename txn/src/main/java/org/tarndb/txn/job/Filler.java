@@ -141,7 +141,7 @@ final class Filler {
         context.pipeline.awaitCapacity(context.env.waits());
         context.awaitWriteCapacity(pacer.cancellation());
         pending.add(context.pipeline.prepare(commit, null));
-        context.afterCommit(commit.changes, batchBytes);
+        context.afterCommit(batchBytes);
         batchBytes = 0;
         awaitCommits(MAX_PENDING_COMMITS);
     }
