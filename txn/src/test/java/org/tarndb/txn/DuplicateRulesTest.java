@@ -17,7 +17,7 @@ import org.tarndb.txn.job.JobOptions;
 
 /**
  * Tests duplicate keys between a writer and a unique index build. The labels D1 to D11 refer to the duplicate cases in
- * {@code docs/internals/online-index-build.md}.
+ * {@code docs/internals/online-jobs.md}.
  */
 @OnBothEngines
 class DuplicateRulesTest {

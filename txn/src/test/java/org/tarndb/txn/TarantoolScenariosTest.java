@@ -20,7 +20,7 @@ import org.tarndb.txn.job.JobPhase;
 
 /**
  * Replays the schedules that broke online index builds in Tarantool, as collected for its RFC "Index Build 4.x". The
- * numbers in test names are Tarantool issue numbers; {@code docs/internals/online-index-build.md} lists them.
+ * numbers in test names are Tarantool issue numbers; {@code docs/internals/online-jobs.md} lists them.
  */
 @OnBothEngines
 class TarantoolScenariosTest {

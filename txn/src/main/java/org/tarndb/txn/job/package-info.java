@@ -1,7 +1,7 @@
 /**
  * Online builds of indexes, unique constraints and foreign keys. They run in the background, outside user transactions,
  * while the table is being modified. The design is based on Tarantool's RFC "Index Build 4.x" and is described in
- * {@code docs/internals/online-index-build.md}.
+ * {@code docs/internals/online-jobs.md}.
  *
  * <ol>
  *   <li>A <em>registration</em> commit adds an empty index. From then on, every commit maintains the index for the rows

@@ -16,7 +16,7 @@ import org.tarndb.txn.job.JobPhase;
 
 /**
  * Interleaves a unique index build with one writer that creates or removes a duplicate key. The prefixes D1 to D11
- * refer to the duplicate cases in {@code docs/internals/online-index-build.md}. {@link TwoWritersMatrixTest} covers the
+ * refer to the duplicate cases in {@code docs/internals/online-jobs.md}. {@link TwoWritersMatrixTest} covers the
  * cases that need two writers.
  */
 class DuplicateMatrixTest {

@@ -14,7 +14,7 @@ import org.tarndb.txn.matrix.ModelVersion.Kind;
 
 /**
  * The reference model of an index build. It predicts the outcome of each step and of the whole build from the rules in
- * {@code docs/internals/online-index-build.md}.
+ * {@code docs/internals/online-jobs.md}.
  */
 final class ModelBuild {
     /** A step that is scanning version {@code from} up to the cursor {@code end}. */
