@@ -340,7 +340,11 @@ class ClusterJobTest {
                 case 6, 7, 8 -> cluster.commit();
                 case 9, 10, 11 -> node.catchUp();
                 case 12, 13, 14 -> tick(node);
-                case 15 -> node.run(node.replica()::checkpoint);
+                case 15 -> {
+                    Call<?> checkpoint = node.client(node.replica()::checkpoint);
+                    tick(node); // It may have to wait for a job's own checkpoint.
+                    checkpoint.result();
+                }
                 case 16 -> {
                     if (node != cluster.leader()) {
                         node.copyFrom(cluster.leader(), chunk -> chunk);
