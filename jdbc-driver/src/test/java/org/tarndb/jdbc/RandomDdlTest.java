@@ -100,6 +100,27 @@ class RandomDdlTest {
             DROP SCHEMA $S
             """.lines().toList();
 
+    /** Further statements for tables with rows. */
+    private static final List<String> ROW_TEMPLATES = """
+            INSERT INTO $t ($c) VALUES ('1'), ('2')
+            INSERT INTO $t ($c) VALUES ('3')
+            INSERT INTO $t DEFAULT VALUES
+            UPDATE $t SET $c = '4' WHERE $c IS NULL
+            ALTER TABLE $t ALTER $c TYPE bigint
+            ALTER TABLE $t ALTER $c TYPE numeric
+            ALTER TABLE $t ALTER $c TYPE text, ADD $n int DEFAULT 7
+            ALTER TABLE $t ALTER $c TYPE int USING length($c::text)
+            ALTER TABLE $t ALTER $c TYPE $d USING 5
+            ALTER TABLE $t ALTER $c SET NOT NULL
+            ALTER TABLE $t ADD CHECK ($c::text < '3'), ADD UNIQUE ($c)
+            ALTER TABLE $t ADD PRIMARY KEY ($c)
+            ALTER TABLE $t DROP CONSTRAINT $k, ADD PRIMARY KEY ($c)
+            ALTER TABLE $t VALIDATE CONSTRAINT $k
+            ALTER DOMAIN $d ADD CHECK (VALUE IS NOT NULL)
+            REINDEX TABLE $t
+            TRUNCATE $t
+            """.lines().toList();
+
     private static final String RELATIONS =
             "SELECT nspname || '.' || relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid >= 16384 AND nspname <> 'pg_toast' AND relkind::text IN ";
     private static final String TYPES =
@@ -151,6 +172,50 @@ class RandomDdlTest {
                 }
             }
         }
+    }
+
+    /** Groups the statements into migrations with savepoints, and compares them with the blocking forms. */
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void onlineDdlGivesSameResults(int seed) throws SQLException {
+        Random random = new Random(seed);
+        String url = "jdbc:tarn:mem:;default_engine=" + (seed % 2 == 0 ? "memory" : "lsm");
+        try (Connection blocking = DriverManager.getConnection(url);
+                Connection online = DriverManager.getConnection(url + ";online_ddl=prefer")) {
+            for (int i = 0; i < 40; i++) {
+                List<String> migration = new ArrayList<>(List.of("BEGIN", "SAVEPOINT s"));
+                for (int count = i < 12 ? 1 : 1 + random.nextInt(6); count > 0; count--) {
+                    migration.add(i < 12 ? TEMPLATES.get(random.nextInt(8)) : switch (random.nextInt(12)) {
+                        case 0 -> random.nextBoolean() ? "SAVEPOINT s" : "ROLLBACK TO s";
+                        case 1, 2, 3, 4, 5 -> TEMPLATES.get(random.nextInt(TEMPLATES.size()));
+                        default -> ROW_TEMPLATES.get(random.nextInt(ROW_TEMPLATES.size()));
+                    });
+                }
+                migration.add(random.nextInt(8) == 0 ? "ROLLBACK" : "COMMIT");
+                for (String template : migration) {
+                    String sql = expand(template, random, blocking);
+                    if (sql != null) {
+                        String expected = execute(blocking, sql);
+                        history.append(sql).append("; -- ").append(expected).append('\n');
+                        assertEquals(expected, execute(online, sql), history::toString);
+                    }
+                }
+                if (i % 10 == 9) {
+                    assertEquals(contents(blocking), contents(online), history::toString);
+                }
+            }
+            assertSame(describe(blocking), describe(online));
+        }
+    }
+
+    private static List<String> contents(Connection connection) throws SQLException {
+        List<String> lines = new ArrayList<>(query(connection, "SHOW CREATE DATABASE"));
+        for (String table : query(connection, RELATIONS + "('r') ORDER BY 1")) {
+            lines.addAll(query(connection, "SELECT t::text FROM " + table + " t ORDER BY 1"));
+            lines.add(execute(connection, "CHECK TABLE " + table));
+        }
+        return lines;
     }
 
     private static Connection emptyPostgresDatabase() throws SQLException {

@@ -3,6 +3,8 @@ package org.tarndb.jdbc;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.regex.Pattern;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +74,39 @@ public class SqlScriptTest {
         run(
                 script,
                 () -> DriverManager.getConnection("jdbc:tarn:" + database + ";default_engine=lsm;memtable_size=200B"));
+    }
+
+    /** Expects the same results if DDL reads tables in the background. */
+    @ParameterizedTest
+    @MethodSource("scriptsWithDdl")
+    void returnsExpectedResultsWithOnlineDdl(String name) throws Exception {
+        assumeFalse(ExternalPrograms.ENABLED);
+        String engine = name.length() % 2 == 0 ? "memory" : "lsm";
+        run(SCRIPTS.resolve(name), () -> DriverManager.getConnection("jdbc:tarn:" + directory + ";sync=off;online_ddl=prefer;default_engine=" + engine));
+    }
+
+    static List<String> scriptsWithDdl() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String name : scripts()) {
+            if (Files.readString(SCRIPTS.resolve(name)).contains("ALTER TABLE")) {
+                names.add(name);
+            }
+        }
+        return names;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"memory, require", "lsm;memtable_size=200B, require", "memory, ONLINE", "lsm;memtable_size=200B, ONLINE"})
+    void changesSchemaWithoutBlocking(String engine, String form) throws Exception {
+        assumeFalse(ExternalPrograms.ENABLED);
+        String text = Files.readString(SCRIPTS.resolve("schema-changes.sql"));
+        if (form.equals("ONLINE")) {
+            text = Pattern.compile("(?ms)^BEGIN;.*?^(?:COMMIT|ROLLBACK);|^((?:ALTER TABLE|CREATE (?:UNIQUE )?INDEX)[^;]*);")
+                    .matcher(text)
+                    .replaceAll(match -> match.group(1) == null ? "$0" : "$1 ONLINE;");
+        }
+        String url = "jdbc:tarn:" + directory.resolve("data") + ";sync=off;online_ddl=require;default_engine=" + engine;
+        run(Files.writeString(directory.resolve("schema-changes.sql"), text), () -> DriverManager.getConnection(url));
     }
 
     /** Runs a script and checks or records its results. The source is called again for each {@code @reopen}. */

@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.flywaydb.core.api.logging.LogCreator;
+import org.flywaydb.core.api.logging.Log;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,6 +129,75 @@ class FlywayTest {
         assertThrows(
                 SQLIntegrityConstraintViolationException.class,
                 () -> execute("INSERT INTO customer (email) VALUES ('a')"));
+    }
+
+    @Test
+    void onlineBuildLogsNoWarnings() throws Exception {
+        RecordingLog.WARNINGS.clear();
+        configure(CUSTOMER + "INSERT INTO customer (email) SELECT i FROM generate_series(1, 1000) i",
+                        "CREATE UNIQUE INDEX ON customer (email) ONLINE")
+                .loggers(RecordingLog.class.getName())
+                .load()
+                .migrate();
+        assertEquals(List.of(), RecordingLog.WARNINGS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"prefer", "require"})
+    void runsUnchangedMigrationWhileWriterIsOpen(String policy) throws Exception {
+        String orders = """
+                CREATE TABLE orders (id int PRIMARY KEY, customer_id int, total text);
+                INSERT INTO customer (email) VALUES ('a'), ('a');
+                INSERT INTO orders SELECT i, 1, i FROM generate_series(1, 1000) i;""";
+        configure(CUSTOMER + orders).load().migrate();
+        Flyway flyway = configure(CUSTOMER + orders, """
+                ALTER TABLE orders ADD region text NOT NULL DEFAULT 'eu';
+                ALTER TABLE orders ALTER total TYPE numeric(12, 2) USING total::numeric;
+                CREATE TABLE audit (note text);
+                INSERT INTO audit VALUES ('migrated');
+                CREATE INDEX ON orders (region, total);
+                ALTER TABLE orders ALTER total SET NOT NULL, ADD FOREIGN KEY (customer_id) REFERENCES customer;
+                ALTER TABLE customer ADD UNIQUE (email);""")
+                .dataSource(url + ";online_ddl=" + policy, null, null)
+                .load();
+        String catalog = "SELECT (SELECT count(*) FROM pg_class) || ' ' || (SELECT count(*) FROM pg_attribute)";
+        String before = execute(catalog);
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement writer = connection.createStatement()) {
+            writer.execute("BEGIN; INSERT INTO orders VALUES (1001, 1, '1001')");
+
+            assertUniqueViolation(flyway);
+            assertEquals(before, execute(catalog));
+            execute("INSERT INTO orders VALUES (0, 99, 'not a number'); DELETE FROM orders WHERE id = 0");
+
+            execute("DELETE FROM customer WHERE id = 2");
+            FutureTask<Integer> migration = new FutureTask<>(() -> flyway.migrate().migrationsExecuted);
+            new Thread(migration).start();
+            // The migration reads both tables, and only its commit waits for the open writer.
+            int writes = 0;
+            while (!migration.isDone() && execute("SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'") == null) {
+                execute("UPDATE orders SET total = '" + (++writes + 1) + "' WHERE id = 1");
+            }
+            assertEquals(before, execute(catalog));
+            writer.execute("INSERT INTO orders VALUES (1002, 1, '1002'); COMMIT");
+            assertEquals(1, migration.get());
+            assertEquals((1002 * 1003 / 2 + writes) + ".00", execute("SELECT sum(total) FROM orders WHERE region = 'eu'"));
+        }
+    }
+
+    /** A logger that collects Flyway's warnings. */
+    public static final class RecordingLog implements LogCreator {
+        static final List<Object> WARNINGS = new CopyOnWriteArrayList<>();
+
+        @Override
+        public Log createLogger(Class<?> source) {
+            return (Log) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Log.class}, (log, method, arguments) -> {
+                if (method.getName().equals("warn")) {
+                    WARNINGS.add(arguments[0]);
+                }
+                return false;
+            });
+        }
     }
 
     private static int migrateConcurrently(FluentConfiguration configuration) {

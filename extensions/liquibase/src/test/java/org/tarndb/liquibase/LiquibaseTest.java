@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.concurrent.FutureTask;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -157,6 +160,40 @@ class LiquibaseTest {
                     SQLIntegrityConstraintViolationException.class,
                     () -> writer.execute("INSERT INTO customer VALUES ('A')"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"prefer", "require"})
+    void runsUnchangedChangeSetWhileWriterIsOpen(String policy) throws Exception {
+        Callable<Object> update = () -> command("update")
+                .addArgumentValue("url", url + ";online_ddl=" + policy)
+                .addArgumentValue("changelogFile", "migration.yaml")
+                .execute();
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement writer = connection.createStatement()) {
+            writer.execute("CREATE TABLE orders (id int PRIMARY KEY, total text)");
+            writer.execute("INSERT INTO orders SELECT i, least(i, 999) FROM generate_series(1, 1000) i");
+            List<String> columns = query("DESCRIBE orders");
+            writer.execute("BEGIN; INSERT INTO orders VALUES (1001, '1001')");
+
+            Throwable error = assertThrows(LiquibaseException.class, update::call);
+            assertEquals("23505", ExceptionUtils.throwableOfType(error, SQLException.class).getSQLState());
+            assertEquals(List.of("databasechangelog", "orders"), query(TABLES));
+            assertEquals(columns, query("DESCRIBE orders"));
+
+            query("UPDATE orders SET total = '1000' WHERE id = 1000 RETURNING id");
+            FutureTask<Object> migration = new FutureTask<>(update);
+            new Thread(migration).start();
+            // The change set reads the whole table, and only its commit waits for the open writer.
+            while (!migration.isDone() && query("SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'").isEmpty()) {
+                query("UPDATE orders SET total = (total::int - 1)::text WHERE id = 1 RETURNING id");
+            }
+            assertEquals(columns, query("DESCRIBE orders"));
+            writer.execute("INSERT INTO orders VALUES (1002, '1002'); COMMIT");
+            migration.get();
+        }
+        assertEquals(List.of("1001.00", "1002.00"), query("SELECT total FROM orders WHERE region = 'eu' AND total > 1000 ORDER BY 1"));
+        assertEquals(List.of("migration"), query("SELECT id FROM databasechangelog"));
     }
 
     private Database connect() throws SQLException, DatabaseException {

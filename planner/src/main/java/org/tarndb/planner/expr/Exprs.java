@@ -1,5 +1,8 @@
 package org.tarndb.planner.expr;
 
+import java.util.stream.Stream;
+import java.util.Comparator;
+import org.tarndb.planner.function.Function.Input;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -138,6 +141,25 @@ public final class Exprs {
 
     public static boolean isVolatile(Expr expr) {
         return contains(expr, part -> volatility(part) == Volatility.VOLATILE);
+    }
+
+    /** Returns an upper bound for the state that an expression reads besides its row. */
+    public static Input input(Expr expr) {
+        Stream<Input> own = Stream.empty();
+        if (expr instanceof Call call) {
+            own = Stream.of(call.function().input());
+        } else if (expr instanceof AnyElement any) {
+            own = Stream.of(input(any.test()));
+        } else if (expr instanceof DomainCheck check) { // A constraint needs the time of each write.
+            own = check.constraints().stream()
+                    .map(constraint -> input(constraint.condition()) == Input.TIME_ZONE ? Input.TIME_ZONE : Input.SESSION);
+        } else if (expr instanceof ParameterRef
+                || (volatility(expr) != Volatility.IMMUTABLE && !(expr instanceof Let.Variable))) {
+            return Input.SESSION;
+        }
+        return Stream.concat(own, children(expr).stream().map(Exprs::input))
+                .max(Comparator.naturalOrder())
+                .orElse(Input.TIME_ZONE);
     }
 
     /** Returns the volatility of a node, ignoring its children. */

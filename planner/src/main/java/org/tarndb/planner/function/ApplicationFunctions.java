@@ -36,6 +36,7 @@ final class ApplicationFunctions implements FunctionLibrary {
         }
         Declaration guarded = d.scalar(original.signature, original.description, a -> call(name, function, a));
         guarded.volatility = original.volatility;
+        guarded.input = original.input;
         guarded.nullPolicy = original.nullPolicy;
         guarded.mayReturnNull();
     }

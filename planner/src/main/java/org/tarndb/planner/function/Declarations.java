@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.planner.function.Function.Input;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.planner.function.Function.NullPolicy;
@@ -76,6 +77,7 @@ public final class Declarations {
         final Object implementation;
         NullPolicy nullPolicy = NullPolicy.STRICT;
         Volatility volatility = Volatility.IMMUTABLE;
+        Input input = Input.TIME_ZONE;
 
         private Declaration(Kind kind, String signature, String description, Object implementation) {
             this.kind = kind;
@@ -104,13 +106,20 @@ public final class Declarations {
 
         /** States that the result can change between statements, for example with the session time zone. */
         public Declaration stable() {
+            return stable(Input.SESSION);
+        }
+
+        /** States that the function is stable, and reads no more than the given state. */
+        public Declaration stable(Input read) {
             volatility = Volatility.STABLE;
+            input = read;
             return this;
         }
 
         /** States that the result can change with every call, or that the function has side effects. */
         public Declaration volatileResult() {
             volatility = Volatility.VOLATILE;
+            input = Input.SESSION;
             return this;
         }
     }

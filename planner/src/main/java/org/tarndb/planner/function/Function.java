@@ -29,12 +29,26 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
         VOLATILE
     }
 
+    /** The state that a function reads besides its arguments. Each constant includes the earlier ones. */
+    enum Input {
+        TIME_ZONE,
+        /** The start time of the transaction. */
+        CLOCK,
+        /** Anything else, which a background job cannot reproduce. */
+        SESSION
+    }
+
     /** Returns the function name or operator symbol. */
     String sqlName();
 
     NullPolicy nullPolicy();
 
     Volatility volatility();
+
+    /** Returns an upper bound for the state that the function reads. */
+    default Input input() {
+        return volatility() == Volatility.IMMUTABLE ? Input.TIME_ZONE : Input.SESSION;
+    }
 
     /** Returns whether a call may change something that a rollback does not restore, other than the random seed. */
     default boolean hasSideEffects() {

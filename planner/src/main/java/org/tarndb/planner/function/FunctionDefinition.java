@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.planner.function.Declarations.Declaration;
 import java.util.stream.Collectors;
 
 /** One overload of a function or operator in the {@link FunctionRegistry}. Immutable. */
@@ -14,18 +15,11 @@ public final class FunctionDefinition implements Function {
     }
 
     private final Signature signature;
-    private final Kind kind;
-    private final NullPolicy nullPolicy;
-    private final Volatility volatility;
-    private final Object implementation;
+    private final Declaration declaration;
 
-    FunctionDefinition(
-            Signature signature, Kind kind, NullPolicy nullPolicy, Volatility volatility, Object implementation) {
+    FunctionDefinition(Signature signature, Declaration declaration) {
         this.signature = signature;
-        this.kind = kind;
-        this.nullPolicy = nullPolicy;
-        this.volatility = volatility;
-        this.implementation = implementation;
+        this.declaration = declaration;
     }
 
     Signature signature() {
@@ -33,16 +27,16 @@ public final class FunctionDefinition implements Function {
     }
 
     FunctionDefinition withSignature(Signature other) {
-        return new FunctionDefinition(other, kind, nullPolicy, volatility, implementation);
+        return new FunctionDefinition(other, declaration);
     }
 
     public Kind kind() {
-        return kind;
+        return declaration.kind;
     }
 
     /** Returns the implementation, whose type depends on the {@link #kind}. */
     public <T> T implementation(Class<T> type) {
-        return type.cast(implementation);
+        return type.cast(declaration.implementation);
     }
 
     /** Returns whether the name is a symbol that is written before or between the operands. */
@@ -51,7 +45,7 @@ public final class FunctionDefinition implements Function {
     }
 
     boolean isComparison() {
-        return implementation instanceof Intrinsic intrinsic && intrinsic.isComparison();
+        return declaration.implementation instanceof Intrinsic intrinsic && intrinsic.isComparison();
     }
 
     @Override
@@ -61,12 +55,17 @@ public final class FunctionDefinition implements Function {
 
     @Override
     public NullPolicy nullPolicy() {
-        return nullPolicy;
+        return declaration.nullPolicy;
+    }
+
+    @Override
+    public Input input() {
+        return declaration.input;
     }
 
     @Override
     public Volatility volatility() {
-        return volatility;
+        return declaration.volatility;
     }
 
     /** Returns the name and the parameter types, which identify the overload. */

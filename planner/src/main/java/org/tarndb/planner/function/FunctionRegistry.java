@@ -219,12 +219,7 @@ public final class FunctionRegistry {
             for (Declaration declaration : Declarations.of(library)) {
                 for (Signature signature : Signature.parseAll(declaration.signature)) {
                     loaded.computeIfAbsent(signature.name(), name -> new ArrayList<>())
-                            .add(new FunctionDefinition(
-                                    signature,
-                                    declaration.kind,
-                                    declaration.nullPolicy,
-                                    declaration.volatility,
-                                    declaration.implementation));
+                            .add(new FunctionDefinition(signature, declaration));
                 }
             }
             return loaded;

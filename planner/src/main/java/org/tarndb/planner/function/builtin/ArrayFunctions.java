@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.planner.function.Function.Input;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -149,7 +150,7 @@ final class ArrayFunctions implements FunctionLibrary {
                         "Joins the elements. NULL elements are omitted by default.",
                         ArrayFunctions::join)
                 .acceptsNulls()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "string_to_array(text, delimiter text [, null_string text]) -> text[]",
                         "Splits text at a delimiter, or into characters if it is NULL.",

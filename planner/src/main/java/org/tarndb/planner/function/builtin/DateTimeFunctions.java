@@ -5,6 +5,7 @@ import static org.tarndb.storage.type.DateTimes.MICROS_PER_HOUR;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_MINUTE;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_SECOND;
 
+import org.tarndb.planner.function.Function.Input;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -79,17 +80,17 @@ final class DateTimeFunctions implements FunctionLibrary {
                         "+ date_add(timestamptz, interval) -> timestamptz",
                         "Adds in the session time zone.",
                         a -> plus(a, 0, a.interval(1)))
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "+(interval, timestamptz) -> timestamptz",
                         "Adds in the session time zone.",
                         a -> plus(a, 1, a.interval(0)))
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "- date_subtract(timestamptz, interval) -> timestamptz",
                         "Subtracts in the session time zone.",
                         a -> plus(a, 0, a.interval(1).negate()))
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                 "-(T, T) -> interval for timestamp, timestamptz",
                 "Difference in days and time.",
@@ -99,12 +100,12 @@ final class DateTimeFunctions implements FunctionLibrary {
                         "timestampadd(unit text, count bigint, T) -> T for timestamp, timestamptz",
                         "Adds units (JDBC).",
                         a -> plus(a, 2, unit(a).length().multiply((double) a.integer(1))))
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "timestampdiff(unit text, start T, end T) -> bigint for timestamp, timestamptz",
                         "Difference in whole units (JDBC).",
                         DateTimeFunctions::unitsBetween)
-                .stable();
+                .stable(Input.TIME_ZONE);
     }
 
     private static void intervals(Declarations d) {
@@ -151,13 +152,13 @@ final class DateTimeFunctions implements FunctionLibrary {
                         "age(T) -> interval for timestamp, timestamptz",
                         "Age at the start of the current date.",
                         a -> age(DateTimeUnit.DAY.truncate(SystemFunctions.localNow(a)), local(a, 0)))
-                .stable();
+                .stable(Input.CLOCK);
         String periods = Stream.of("T, T, T, T", "T, interval, T, interval", "T, T, T, interval", "T, interval, T, T")
                 .map(parameters -> "overlaps(" + parameters + ") -> boolean for time, timestamp, timestamptz")
                 .collect(Collectors.joining("; "));
         d.scalar(periods, "Implements `(start, end) OVERLAPS (start, end)`.", DateTimeFunctions::overlaps)
                 .acceptsNulls()
-                .stable();
+                .stable(Input.TIME_ZONE);
     }
 
     private static void fields(Declarations d) {
@@ -207,7 +208,7 @@ final class DateTimeFunctions implements FunctionLibrary {
                         "make_timestamptz(" + DATE_FIELDS + ", " + TIME_FIELDS + " [, text]) -> timestamptz",
                         "Creates a timestamp in the specified or the session time zone.",
                         DateTimeFunctions::makeInstant)
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                 "make_interval(years integer = 0, months integer = 0, weeks integer = 0, days integer = 0,"
                         + " hours integer = 0, mins integer = 0, secs float8 = 0) -> interval",
@@ -226,12 +227,12 @@ final class DateTimeFunctions implements FunctionLibrary {
                 "Implements `AT TIME ZONE`.",
                 a -> DateTimes.fromLocal(a.integer(1), zone(a, 0, a.integer(1))));
         d.scalar("timezone(timestamptz) -> timestamp", "Implements `AT LOCAL`.", a -> local(a, 0))
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "timezone(timestamp) -> timestamptz",
                         "Implements `AT LOCAL`.",
                         a -> DateTimes.fromLocal(a.integer(0), a.zone()))
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                 "date_trunc(unit text, timestamptz, zone text) -> timestamptz",
                 "Truncates in a time zone.",
@@ -252,7 +253,7 @@ final class DateTimeFunctions implements FunctionLibrary {
         return List.of(
                 d.scalar(signature + " for " + types, description, function),
                 d.scalar(signature.replace("T", "timestamptz"), description, function)
-                        .stable());
+                        .stable(Input.TIME_ZONE));
     }
 
     private static DateTimeUnit unit(Arguments a) {

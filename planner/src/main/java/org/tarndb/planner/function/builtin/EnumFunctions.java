@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.planner.function.Function.Input;
 import java.util.List;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
@@ -18,16 +19,16 @@ final class EnumFunctions implements FunctionLibrary {
     public void declare(Declarations d) {
         d.scalar("enum_first(anyenum) -> anyenum", "Returns the first value of the argument's type.", a -> end(a, true))
                 .acceptsNulls()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar("enum_last(anyenum) -> anyenum", "Returns the last value of the argument's type.", a -> end(a, false))
                 .acceptsNulls()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "enum_range(anyenum [, anyenum]) -> anyarray",
                         "Returns all values of the type, or those between two bounds.",
                         EnumFunctions::range)
                 .acceptsNulls()
-                .stable();
+                .stable(Input.TIME_ZONE);
     }
 
     private static long end(Arguments a, boolean first) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.planner.function.Function.Input;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.ZoneOffset;
@@ -42,16 +43,16 @@ final class FormattingFunctions implements FunctionLibrary {
                         "Substitutes `%s` (text), `%I` (identifier) and `%L` (literal).",
                         a -> a.isNull(0) ? null : new Formatter(a).format())
                 .acceptsNulls()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar("quote_ident(text) -> text", "Quotes an identifier if necessary.", a -> quoteIdentifier(a.text(0)));
         d.scalar("quote_literal(any) -> text", "Quotes a value as a string literal.", a -> quoteLiteral(asText(a)))
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "quote_nullable(any) -> text",
                         "Quotes a value, or returns the text `NULL`.",
                         a -> a.isNull(0) ? "NULL" : quoteLiteral(asText(a)))
                 .neverNull()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar("to_bin(T) -> text for integer, bigint", "Two's complement in base 2.", a -> unsigned(a, 2));
         d.scalar("to_oct(T) -> text for integer, bigint", "Two's complement in base 8.", a -> unsigned(a, 8));
         d.scalar("to_hex(T) -> text for integer, bigint", "Two's complement in base 16.", a -> unsigned(a, 16));
@@ -67,29 +68,29 @@ final class FormattingFunctions implements FunctionLibrary {
                         "to_char(T, template text) -> text for integer, bigint, numeric, real, float8",
                         "Formats a number.",
                         FormattingFunctions::formatNumber)
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "to_char(T, template text) -> text for timestamp, timestamptz, interval",
                         "Formats a date or time.",
                         FormattingFunctions::formatDateTime)
                 .mayReturnNull()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "to_number(text, template text) -> numeric",
                         "Parses a number.",
                         a -> a.text(1).isEmpty() ? null : numberTemplate(a).parse(a.text(0)))
                 .mayReturnNull()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "to_date(text, template text) -> date",
                         "Parses a date.",
                         a -> dateTimeTemplate(a).parseDate(a.text(0)))
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "to_timestamp(text, template text) -> timestamptz",
                         "Parses a timestamp.",
                         a -> dateTimeTemplate(a).parseTimestamp(a.text(0), a.zone()))
-                .stable();
+                .stable(Input.TIME_ZONE);
     }
 
     private static NumberTemplate numberTemplate(Arguments a) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.planner.function.Function.Input;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -132,12 +133,12 @@ final class JsonFunctions implements FunctionLibrary {
                         "Converts an object to one row. Needs a column definition list, such as `AS r (id integer)`.",
                         a -> records(a, Collections.singletonList(a.get(0))))
                 .acceptsNulls()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.setReturning(
                         both("json_to_recordset(json) -> setof record"),
                         "Converts an array of objects to rows. Needs a column definition list.",
                         a -> records(a, JsonValues.elements(a.value(0))))
-                .stable();
+                .stable(Input.TIME_ZONE);
     }
 
     private static void declareTests(Declarations d) {
@@ -206,7 +207,7 @@ final class JsonFunctions implements FunctionLibrary {
                         both("to_json(anyelement) -> json"),
                         "Converts any value.",
                         a -> new JsonWriter(a).value(a.value(0), a.type(0)).result())
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "array_to_json(anyarray, pretty boolean = false) -> json;"
                                 + " row_to_json(record, pretty boolean = false) -> json",
@@ -214,16 +215,16 @@ final class JsonFunctions implements FunctionLibrary {
                         a -> new JsonWriter(a)
                                 .nested(a.value(0), a.type(0), a.bool(1) ? ",\n " : ",")
                                 .result())
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(both("json_build_array([any...]) -> json"), "Builds an array.", JsonFunctions::buildArray)
                 .neverNull()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         both("json_build_object([any...]) -> json"),
                         "Builds an object from alternating keys and values.",
                         JsonFunctions::buildObject)
                 .neverNull()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                 both("json_object(text[]) -> json; json_object(keys text[], values text[]) -> json"),
                 "Builds an object of strings. A single array alternates keys and values.",

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.planner.function.Function.Input;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -58,19 +59,19 @@ final class SystemFunctions implements FunctionLibrary {
                         "now current_timestamp transaction_timestamp() -> timestamptz",
                         "Start of the transaction.",
                         SystemFunctions::now)
-                .stable();
+                .stable(Input.CLOCK);
         d.scalar(
                         "localtimestamp() -> timestamp",
                         "Start of the transaction in the session time zone.",
                         SystemFunctions::localNow)
-                .stable();
+                .stable(Input.CLOCK);
         d.scalar("current_date() -> date", "Date of `localtimestamp`.", a -> DateTimes.timestampToDate(localNow(a)))
-                .stable();
+                .stable(Input.CLOCK);
         d.scalar(
                         "localtime() -> time",
                         "Time of `localtimestamp`.",
                         a -> Math.floorMod(localNow(a), DateTimes.MICROS_PER_DAY))
-                .stable();
+                .stable(Input.CLOCK);
         d.scalar(
                         "statement_timestamp() -> timestamptz",
                         "Start of the statement.",

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.planner.function.Function.Input;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.BitSet;
@@ -108,13 +109,13 @@ final class TextFunctions implements FunctionLibrary {
                 a -> concat(a.text(0), a.text(1)));
         d.scalar("concat(any...) -> text", "Concatenates the non-null arguments.", a -> join("", a, 0))
                 .neverNull()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "concat_ws(separator text, any...) -> text",
                         "Joins the non-null arguments.",
                         a -> a.isNull(0) ? null : join(a.text(0), a, 1))
                 .acceptsNulls()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                 "lpad(text, length integer, fill text = ' ') -> text",
                 "Pads at the start, or truncates.",
