@@ -13,13 +13,13 @@ import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The evaluation context for index expressions, which may depend only on the row.
+ * The evaluation context for index expressions and jobs, which have no session. Thread-safe.
+ *
+ * @param now the fixed time of a job, or null if the expression may depend only on the row
  */
-public enum RowEvaluationContext implements EvaluationContext {
-    INSTANCE;
-
-    private static final SessionInfo NO_SESSION =
-            new SessionInfo("", SearchPath.DEFAULT, Catalog.SQL_NAME, ZoneOffset.UTC, SessionServices.NONE);
+public record RowEvaluationContext(SessionInfo session, @Nullable Instant now) implements EvaluationContext {
+    public static final RowEvaluationContext INSTANCE = new RowEvaluationContext(
+            new SessionInfo("", SearchPath.DEFAULT, Catalog.SQL_NAME, ZoneOffset.UTC, SessionServices.NONE), null);
 
     @Override
     public Parameters parameters() {
@@ -28,12 +28,10 @@ public enum RowEvaluationContext implements EvaluationContext {
 
     @Override
     public Instant statementTime() {
-        throw unavailable();
-    }
-
-    @Override
-    public SessionInfo session() {
-        return NO_SESSION;
+        if (now == null) {
+            throw unavailable();
+        }
+        return now;
     }
 
     @Override

@@ -102,7 +102,7 @@ public final class RowExpressionBinder {
         return compact(expr);
     }
 
-    private static BoundRowExpression compact(Expr expr) {
+    static BoundRowExpression compact(Expr expr) {
         Projection used = new Projection();
         Expr compact = used.defer(expr);
         return new BoundRowExpression(

@@ -2,6 +2,11 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.parser.Identifiers;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.constraint.ColumnConversion;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import java.util.Collections;
 import java.util.Comparator;
@@ -187,34 +192,22 @@ final class AlterTableExecutor {
     }
 
     /** Converts a column to its new type or, if {@code value} is not null, computes it for every row. */
-    private void convert(ColumnDef column, @Nullable Expr value) {
+    private void convert(ColumnDef column, @Nullable Expression value) {
         TableDef current = ddl.current(table);
         StatementContext context = ddl.session().context();
         TableAlteration.Using using = null;
-        if (value != null) {
-            CompiledRowExpression compiled = new BoundRowExpression(
-                            value,
-                            IntStream.range(0, current.columns().size()).boxed().toList())
-                    .compile();
-            using = new TableAlteration.Using(value.type(), row -> compiled.evaluate(current.layout(), row, context));
-        }
-        if (column.domain() != null && column.domain().hasConstraints()) {
-            int ordinal = current.ordinalOf(column.name());
-            TableAlteration.Using source = using != null
-                    ? using
-                    : new TableAlteration.Using(
-                            current.columns().get(ordinal).type(),
-                            row -> current.layout().get(row, ordinal));
-            RowExpr check = domainCheck(column);
-            using = new TableAlteration.Using(column.type(), row -> {
-                Object converted = Casts.assign(
-                        source.value().apply(row),
-                        source.type(),
-                        column.type(),
-                        table.name() + "." + column.name(),
-                        context.session().zone());
-                return check.evaluate(unused -> converted, context);
-            });
+        if (value != null || (column.domain() != null && column.domain().hasConstraints())) {
+            Expression source = value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
+            BindContext names = ddl.newBindContext();
+            Expr bound = new ExpressionBinder(names, RowScope.of(current, null), "transform expressions")
+                    .bindAssigned(source, column);
+            ColumnConversion conversion = new ColumnConversion(current, bound, column, names, context);
+            using = new TableAlteration.Using(
+                    column.type(),
+                    row -> conversion.evaluate(current.layout(), row),
+                    conversion.isReproducible()
+                            ? ddl.store(source, table.name(), current, names).text()
+                            : null);
         }
         alter(new TableAlteration.ChangeType(
                 current.ordinalOf(column.name()),
@@ -238,10 +231,10 @@ final class AlterTableExecutor {
             column = columns.withExpression(
                     column, node.generatedAs(), TableAlterations.withColumn(table, column, null));
         }
-        Expr value = bindDefault(column);
+        Expr value = columns.bind(defaultOf(column), column.isGenerated() ? table : null, column, "DEFAULT expressions");
         if (column.isGenerated() || Exprs.isVolatile(value)) {
             alter(new TableAlteration.AddColumn(column.withNullable(true), null));
-            convert(column, value);
+            convert(column, defaultOf(column));
             change(column);
         } else {
             StatementContext context = ddl.session().context();
@@ -266,12 +259,8 @@ final class AlterTableExecutor {
         addConstraints(node.constraints(), false);
     }
 
-    private Expr bindDefault(ColumnDef column) {
-        return columns.bind(
-                new SqlParser().parseExpression(Objects.requireNonNullElse(column.effectiveDefault(), "NULL")),
-                column.isGenerated() ? table : null,
-                column,
-                "DEFAULT expressions");
+    private static Expression defaultOf(ColumnDef column) {
+        return new SqlParser().parseExpression(Objects.requireNonNullElse(column.effectiveDefault(), "NULL"));
     }
 
     private void alterColumn(AlterTableAction.AlterColumn action, ColumnDef column) {
@@ -309,7 +298,7 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.SetExpression set) {
             require(column.isGenerated(), action, ErrorCode.OBJECT_NOT_IN_STATE, "is not a generated column");
             ColumnDef changed = columns.withExpression(column, set.value(), table);
-            convert(column, bindDefault(changed));
+            convert(column, defaultOf(changed));
             change(changed);
         }
     }
@@ -415,25 +404,29 @@ final class AlterTableExecutor {
                 set,
                 ErrorCode.DATATYPE_MISMATCH,
                 "cannot be cast automatically to type " + column.type() + " without a USING clause");
+        if (using != null) { // Its errors precede those of the default and the indexes.
+            columns.bind(using, table, column, "transform expressions");
+        }
         ExplicitCasts.add(ddl, table, before, column.type());
         TableDef current = ddl.current(table);
         int ordinal = current.ordinalOf(column.name());
         String defaultSql = current.columns().get(ordinal).defaultSql();
-        Expr value = using == null ? null : columns.bind(using, table, column, "transform expressions");
         if (defaultSql != null) {
-            Expr source = bindRetained(defaultSql, column, set);
+            Expression source = requireAssignable(defaultSql, column, set);
             // A virtual column always shows the value of its expression.
-            value = column.generation() == Generation.VIRTUAL ? source : value;
+            using = column.generation() == Generation.VIRTUAL ? source : using;
         }
         StoredExpressions.validateIndexes(current, ordinal, column.type());
-        convert(column, value);
+        convert(column, using);
         change(ddl.current(table).columns().get(ordinal).withDomain(column.domain()));
     }
 
-    /** Binds the default or generation expression of a column under its new type. */
-    private Expr bindRetained(String sql, ColumnDef column, AlterTableAction.SetDataType action) {
+    /** Parses the default or generation expression of a column, and checks it against the new type. */
+    private Expression requireAssignable(String sql, ColumnDef column, AlterTableAction.SetDataType action) {
+        Expression expression = new SqlParser().parseExpression(sql);
         try {
-            return columns.bind(new SqlParser().parseExpression(sql), table, column, "DEFAULT expressions");
+            columns.bind(expression, table, column, "DEFAULT expressions");
+            return expression;
         } catch (TarnException e) {
             require(
                     e.code() != ErrorCode.DATATYPE_MISMATCH,

@@ -1,0 +1,66 @@
+package org.tarndb.planner.constraint;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.exec.modify.RowExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.function.BoundedContext;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Function.Input;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.RowExpression;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The value that ALTER TABLE computes from a row and assigns to a column, including the check of the column's domain.
+ * Thread-safe if its context is.
+ */
+public final class ColumnConversion implements RowExpression {
+    private final CompiledRowExpression value;
+    private final @Nullable RowExpr domainCheck;
+    private final ColumnDef column;
+    private final String label;
+    private final EvaluationContext context;
+    private final boolean reproducible;
+
+    /** @param value an expression whose column references are the ordinals of the table */
+    public ColumnConversion(TableDef table, Expr value, ColumnDef column, BindContext names, EvaluationContext context) {
+        Expr check = column.domain() != null && column.domain().hasConstraints()
+                ? DomainBinder.checkColumn(column, 0, names)
+                : null;
+        this.value = RowExpressionBinder.compact(value).compile();
+        this.domainCheck = check == null ? null : new RowExpr(check);
+        this.column = column;
+        this.label = table.name() + "." + column.name();
+        this.context = context;
+        this.reproducible = Exprs.input(value) != Input.SESSION && (check == null || Exprs.input(check) != Input.SESSION);
+    }
+
+    /** Returns whether a background job, which knows only the time and the time zone, gets the same results. */
+    public boolean isReproducible() {
+        return reproducible;
+    }
+
+    @Override
+    public SqlType type() {
+        return column.type();
+    }
+
+    @Override
+    public List<Integer> columns() {
+        return value.columns();
+    }
+
+    @Override
+    public @Nullable Object evaluate(RowLayout layout, byte[] row) {
+        Object assigned = Casts.assign(
+                value.evaluate(layout, row, context), value.type(), column.type(), label, context.session().zone());
+        return domainCheck == null ? assigned : domainCheck.evaluate(unused -> assigned, new BoundedContext(context));
+    }
+}
