@@ -32,11 +32,11 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.SimulatedCluster.Commit;
 import org.tarndb.txn.SimulatedCluster.Node;
 import org.tarndb.txn.ddl.ForeignKeySpec;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.JobWait;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.ManualBuild;
 
 /** Tests online builds on three nodes, whose build threads run only when a test releases them. */
@@ -190,6 +190,22 @@ class ClusterBuildTest {
                 assertEquals(JobWait.Reason.ACTIVATION, status(0).waitReason());
             }
         }
+    }
+
+    @Test
+    void newLeaderRejectsDuplicates() {
+        start();
+        cluster.write((db, transaction) -> db.insert(transaction, 7, 7L));
+        node(0).client(() -> build(0).alter(settings -> settings.withMaxRowsPerSecond(1), Cancellation.never()));
+        cluster.replicate();
+        failOver(1);
+        assertEquals(ErrorCode.UNIQUE_VIOLATION, node(1).insert(8, 7).error());
+        release(1);
+        assertEquals(ErrorCode.UNIQUE_VIOLATION, node(1).insert(8, 6).error());
+
+        node(1).client(() -> build(1).alter(settings -> settings.withMaxRowsPerSecond(0), Cancellation.never()));
+        cluster.replicate();
+        finish(true);
     }
 
     /** The leader admits a duplicate beyond its cursor, which the followers' complete copies must accept. */

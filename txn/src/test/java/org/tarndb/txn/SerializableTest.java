@@ -25,8 +25,8 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
@@ -393,14 +393,14 @@ class SerializableTest {
     void readConflictsWithKeyTypeChange() {
         TableDef other = createOther();
         execute(scope -> {
-            scope.rows().insert(other, db.row(-1, 1L)); // The old encoding of -1 sorts before the new one.
+            scope.rows().insert(other, db.row(-1, 1L)); // The old and new encodings of the key differ.
             return 0;
         });
         Transaction transaction = serializable();
         transaction.view().table(other).get(db.key(-1));
         db.insert(transaction, 11, 50L);
         execute(scope ->
-                scope.schema().alterTable(other, new TableAlteration.ChangeType(0, SqlType.BIGINT, ZoneOffset.UTC)));
+                scope.schema().alterTable(other, new TableAlteration.ChangeType(0, SqlType.NUMERIC, ZoneOffset.UTC)));
         assertTrue(assertFails(transaction).contains("table \"U\""));
     }
 

@@ -1,22 +1,28 @@
 package org.tarndb.txn.commit;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.journal.RecordSpool;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
-import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * The preparation of a transaction's changes.
@@ -46,6 +52,7 @@ final class ChangesPreparation implements Preparation {
     private final WriteSet allRows;
     private final List<SpilledRows> spilled = new ArrayList<>(0);
     private final SortSpace sorts;
+    private final Runnable cancellationCheck;
     private final @Nullable RecordSpool spool;
     private final Durability durability;
     private final @Nullable TransactionId id;
@@ -56,9 +63,6 @@ final class ChangesPreparation implements Preparation {
 
     private @Nullable JournalRecord record;
     private final boolean small;
-    /** The index entries of a large write set, computed outside the latch. */
-    private @Nullable WriteSetIndexes entries;
-
     private @Nullable DatabaseVersion base;
     private @Nullable DatabaseVersion applied;
     private Map<Long, PrefetchedRows> prefetched = Map.of();
@@ -74,6 +78,7 @@ final class ChangesPreparation implements Preparation {
             @Nullable Catalog checkedCatalog) {
         this.allRows = all.writeSet();
         this.sorts = transaction == null ? SortSpace.HEAP : transaction.sorts();
+        this.cancellationCheck = transaction == null ? () -> {} : transaction.abortSignal()::throwIfCancelled;
         this.spool = allRows.isSpilled() ? sorts.newSpool() : null;
         this.changes = spool == null
                 ? all
@@ -88,12 +93,7 @@ final class ChangesPreparation implements Preparation {
 
         for (int i = 0; spool != null && i < allRows.tableCount(); i++) {
             if (allRows.changes(i).hasRuns() && !ChangeApplier.isDropped(all, allRows.tableId(i))) {
-                spilled.add(new SpilledRows(
-                        allRows.tableId(i),
-                        allRows.changes(i),
-                        true,
-                        sorts,
-                        transaction == null ? () -> {} : transaction.abortSignal()::throwIfCancelled));
+                spilled.add(new SpilledRows(allRows.tableId(i), allRows.changes(i), true, sorts, cancellationCheck));
             }
         }
     }
@@ -125,7 +125,6 @@ final class ChangesPreparation implements Preparation {
     }
 
     private void prepareSpilled(DatabaseVersion tip) {
-        computeEntries(tip);
         DatabaseVersion defined = ChangeApplier.apply(tip, changes.retainRows(tableId -> false), KeyGuard.NONE);
         spilled.forEach(rows -> rows.prepare(defined));
     }
@@ -146,6 +145,9 @@ final class ChangesPreparation implements Preparation {
             mayReadRuns = round >= ROUNDS_WITHOUT_READS;
             if (reads != null) {
                 reads.validate(pipeline.tip());
+            }
+            if (round == 0) {
+                checkHints(pipeline);
             }
             if (small && changes.catalogChanges().isEmpty()) {
                 prefetch(pipeline.tip(), transaction);
@@ -182,7 +184,6 @@ final class ChangesPreparation implements Preparation {
         DatabaseVersion from = base;
         DatabaseVersion computed = applied;
         DatabaseVersion tip = pipeline.tip();
-        WriteSetIndexes ownEntries = computeEntries(tip);
         DatabaseVersion rebased = from == null || computed == null
                 ? null
                 : Rebase.onto(
@@ -190,29 +191,52 @@ final class ChangesPreparation implements Preparation {
                         computed,
                         tip,
                         changes,
-                        ownEntries,
                         Math.max(REBASE_BUDGET, changes.writeSet().size()));
-        applied = rebased != null ? rebased : ChangeApplier.apply(tip, changes, pipeline.keyGuard());
+        applied = rebased != null ? rebased : ChangeApplier.apply(tip, changes, KeyGuard.NONE);
         base = tip;
     }
 
-    /** Precomputes the entries that later commits search under the latch while a unique index is being built. */
-    private WriteSetIndexes computeEntries(DatabaseVersion tip) {
-        WriteSetIndexes computed = entries == null ? new WriteSetIndexes(sorts, () -> {}) : entries;
-        entries = computed;
-        WriteSet writeSet = allRows;
-        Catalog catalog = changes.applyTo(tip.catalog());
-        for (int i = 0; i < writeSet.tableCount(); i++) {
-            TableDef table = catalog.table(writeSet.tableId(i));
-            if (table != null) {
-                for (IndexEntries index : table.entries()) {
-                    if (index.index().unique() && !index.index().isActive()) {
-                        computed.computableEntries(index, writeSet.changes(i));
-                    }
+    /** Rejects the duplicates that hints lead to. Statements have checked only the hints that existed at the time. */
+    private void checkHints(CommitPipeline pipeline) {
+        if (pipeline.keyHints().isEmpty()) {
+            return;
+        }
+        pipeline.keyHints().forEach((indexId, hints) -> {
+            DatabaseVersion tip = pipeline.tip();
+            Catalog catalog = changes.applyTo(tip.catalog());
+            for (int i = 0; i < allRows.tableCount(); i++) {
+                TableDef table = catalog.table(allRows.tableId(i));
+                IndexDef index = table == null ? null : table.index(indexId);
+                if (table != null && index != null) {
+                    checkHints(
+                            hints,
+                            table.entries(index),
+                            allRows.baseIn(tip, table.id()).rows(),
+                            allRows.changes(i));
                 }
             }
+        });
+    }
+
+    private void checkHints(KeyHints hints, IndexEntries index, SortedStore rows, SortedStore written) {
+        for (Cursor<byte[]> row = written.cursor(KeyRange.all()); row.next(); ) {
+            cancellationCheck.run();
+            byte[] key = keyOf(index, row.value());
+            if (key == null || !index.mustBeUnique(key) || Arrays.equals(key, keyOf(index, rows.get(row.key())))) {
+                continue;
+            }
+            byte[] holder = hints.findHolder(index, rows, key, rowKey -> {
+                byte[] changed = written.get(rowKey);
+                return changed != null && !Arrays.equals(key, keyOf(index, changed));
+            });
+            if (holder != null) {
+                throw DuplicateKeys.uniqueViolation(index.table(), index, key, holder);
+            }
         }
-        return computed;
+    }
+
+    private static byte @Nullable [] keyOf(IndexEntries index, byte @Nullable [] row) {
+        return row == null || row == WriteSet.DELETED ? null : index.keyIfComputable(row);
     }
 
     @Override
@@ -232,8 +256,7 @@ final class ChangesPreparation implements Preparation {
     private DatabaseVersion applyHeapChanges(DatabaseVersion tip, KeyGuard guard) {
         DatabaseVersion from = base;
         DatabaseVersion computed = applied;
-        WriteSetIndexes ownEntries = entries;
-        if (small || lastRound || from == null || computed == null || ownEntries == null) {
+        if (small || lastRound || from == null || computed == null) {
             if (!prefetched.isEmpty() && !prefetched.values().stream().allMatch(rows -> rows.appliesTo(tip))) {
                 throw new TipMovedException();
             }
@@ -242,7 +265,7 @@ final class ChangesPreparation implements Preparation {
         if (!mayReadRuns && writesRuns(tip, from)) {
             throw new TipMovedException();
         }
-        DatabaseVersion rebased = Rebase.onto(from, computed, tip, changes, ownEntries, REBASE_BUDGET);
+        DatabaseVersion rebased = Rebase.onto(from, computed, tip, changes, REBASE_BUDGET);
         if (rebased == null) {
             throw new TipMovedException();
         }
@@ -282,11 +305,6 @@ final class ChangesPreparation implements Preparation {
     @Override
     public Durability durability() {
         return durability;
-    }
-
-    @Override
-    public @Nullable WriteSetIndexes entries() {
-        return entries;
     }
 
     @Override

@@ -1,10 +1,8 @@
 package org.tarndb.txn.commit;
 
-import static org.tarndb.storage.codec.RowLayout.sameVersion;
-
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,21 +11,14 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.Journal;
-import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
@@ -51,6 +42,7 @@ public final class CommitPipeline implements Journal.Listener {
     private final @Nullable Journal journal;
     private final boolean replicated;
     private final Set<ActiveTransaction> activeTransactions = ConcurrentHashMap.newKeySet();
+    private final Map<Long, KeyHints> keyHints = new ConcurrentHashMap<>();
     private final List<Runnable> roleListeners = new CopyOnWriteArrayList<>();
     private final LongUnaryOperator deadlines = this::deadlineNanos;
 
@@ -173,8 +165,7 @@ public final class CommitPipeline implements Journal.Listener {
                 requireCurrentEpoch(transaction);
                 transaction.abortSignal().throwIfCancelled();
             }
-            PendingCommit commit =
-                    order.add(preparation, this::checkPreparedKeys, clock, deadlines, transaction != null);
+            PendingCommit commit = order.add(preparation, KeyGuard.NONE, clock, deadlines, transaction != null);
             if (transaction != null) {
                 transaction.setPendingDdl(List.of());
             }
@@ -243,8 +234,9 @@ public final class CommitPipeline implements Journal.Listener {
         return replicated;
     }
 
-    KeyGuard keyGuard() {
-        return this::checkPreparedKeys;
+    /** Returns the hints of the running unique index builds by index ID. A build adds and removes its own. */
+    public Map<Long, KeyHints> keyHints() {
+        return keyHints;
     }
 
     @Override
@@ -446,59 +438,6 @@ public final class CommitPipeline implements Journal.Listener {
             return versions;
         } finally {
             latch.unlock();
-        }
-    }
-
-    /**
-     * Searches the prepared commits for another row with a key of a unique index that is being built. The index itself
-     * does not contain rows beyond its build cursor. A row counts only if it is unchanged in the tip.
-     *
-     * @param ownChanges the caller's changes to the table; these rows are ignored
-     * @return the row key of the conflicting row, or null
-     */
-    public byte @Nullable [] findPreparedDuplicate(
-            TableDef table, IndexEntries index, byte[] key, byte[] rowKey, SortedStore ownChanges) {
-        List<PendingCommit> prepared = new ArrayList<>();
-        DatabaseVersion version;
-        latch.lock();
-        try {
-            order.limbo().forEach(prepared::add);
-            version = order.tip();
-        } finally {
-            latch.unlock();
-        }
-        // Prepared rows may use a newer row layout than the caller's table definition.
-        TableDef current = version.catalog().table(table.id());
-        IndexDef def = current == null ? null : current.index(index.index().id());
-        TableVersion tipTable = version.table(table.id());
-        if (current == null || def == null || tipTable == null) {
-            return null;
-        }
-        IndexEntries currentIndex = current.entries(def);
-        for (PendingCommit commit : prepared) {
-            SortedStore written = commit.writeSet().changesOf(table.id());
-            if (written.isEmpty()) {
-                continue;
-            }
-            Cursor<byte[]> entries =
-                    commit.entries().computableEntries(currentIndex, written).cursor(KeyRange.prefix(key));
-            while (entries.next()) {
-                byte[] holder = currentIndex.rowKey(entries);
-                if (!Arrays.equals(holder, rowKey)
-                        && ownChanges.get(holder) == null
-                        && sameVersion(tipTable.rows().get(holder), written.get(holder))) {
-                    return holder;
-                }
-            }
-        }
-        return null;
-    }
-
-    private void checkPreparedKeys(
-            TableDef table, IndexEntries index, byte[] key, byte[] rowKey, SortedStore ownChanges) {
-        byte[] holder = findPreparedDuplicate(table, index, key, rowKey, ownChanges);
-        if (holder != null) {
-            throw DuplicateKeys.uniqueViolation(table, index, key, holder);
         }
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.txn.constraint;
 
-import org.tarndb.storage.catalog.ForeignKeyState;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -116,11 +116,18 @@ public final class ForeignKeyEnforcer {
             if (rowKey != null
                     && oldRow != null
                     && mapping.haveSameReference(oldRow, newRow)
-                    && !(notValid && statement.changes().writeSet().changesOf(table.id()).get(rowKey) != null)) {
+                    && !(notValid
+                            && statement
+                                            .changes()
+                                            .writeSet()
+                                            .changesOf(table.id())
+                                            .get(rowKey)
+                                    != null)) {
                 continue;
             }
             byte[] key = mapping.referencedBy(newRow);
-            if (key != null && (notValid || !statement.transaction().constraintModes().isDeferred(foreignKey))) {
+            if (key != null
+                    && (notValid || !statement.transaction().constraintModes().isDeferred(foreignKey))) {
                 ForeignKeyMapping locked = lockTables(mapping);
                 if (locked != null) {
                     addedReferences.addOrDefer(locked, key);
@@ -166,8 +173,8 @@ public final class ForeignKeyEnforcer {
     /** Excludes DDL on both tables, and returns the mapping for their newest definitions, or null if it was dropped. */
     private @Nullable ForeignKeyMapping lockTables(ForeignKeyMapping mapping) {
         return lockedMappings.computeIfAbsent(mapping.key().id(), id -> {
-            statement.lock(LockKey.table(mapping.referencing().id()), LockMode.ROW_SHARE);
-            statement.lock(LockKey.table(mapping.referenced().id()), LockMode.ROW_SHARE);
+            statement.lockBeforeReading(mapping.referencing().id(), LockMode.ROW_SHARE);
+            statement.lockBeforeReading(mapping.referenced().id(), LockMode.ROW_SHARE);
             Catalog catalog = statement.catalog();
             if (catalog.table(mapping.referencing().id()) == mapping.referencing()
                     && catalog.table(mapping.referenced().id()) == mapping.referenced()) {

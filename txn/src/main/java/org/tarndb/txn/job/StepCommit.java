@@ -4,7 +4,6 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
 
@@ -101,7 +100,7 @@ final class StepCommit implements Preparation {
             }
         }
         return tip.withTable(
-                index.tableId(), state.tableVersion().withIndex(new IndexVersion(index.id(), tree.entries(), end)));
+                index.tableId(), state.tableVersion().withIndex(state.index().advance(tree.entries(), end)));
     }
 
     /** A listener that abandons the installation when it exceeds its row or time budget. */

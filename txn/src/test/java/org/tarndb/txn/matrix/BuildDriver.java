@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
-import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.ManualBuild;
 import org.tarndb.txn.job.ManualBuild.Outcome;
 
@@ -47,6 +47,21 @@ final class BuildDriver {
         registering = registrar.call(() ->
                 db.database.jobs().start(db.table(), setup.kind().spec(Simulation.INDEX.name(), setup.unique())));
         model.register();
+    }
+
+    void collectHints() {
+        if (!model.isRunning() && model.isRegistered()) {
+            manualBuild.collectHints();
+            simulation.pipeline().collectHints(setup.kind());
+        }
+    }
+
+    /** Leaves the hints to the build's own thread, which collects them again. */
+    private void releaseHints() {
+        if (!model.isRunning()) {
+            manualBuild.releaseHints();
+            simulation.pipeline().releaseHints();
+        }
     }
 
     /** Runs a step. The schedule's events up to {@link Event#STEP_PREPARED} run during its scan. */
@@ -87,6 +102,7 @@ final class BuildDriver {
 
     void run() {
         if (model.isRegistered() && !model.isRunning()) {
+            releaseHints();
             thread().proceed();
             model.run();
         }
@@ -108,6 +124,7 @@ final class BuildDriver {
 
     void cancel() {
         ifActive(build -> {
+            releaseHints();
             build.cancel("scheduled event");
             model.cancel();
             simulation.settle();

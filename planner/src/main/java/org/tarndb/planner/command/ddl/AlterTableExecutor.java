@@ -7,7 +7,6 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.constraint.ColumnConversion;
-import org.tarndb.storage.catalog.ForeignKeyState;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -42,6 +41,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ColumnDef.Generation;
 import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -51,7 +51,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
-import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.lock.LockMode;
 
@@ -161,7 +160,8 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.DropConstraint drop) {
             if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
                 table.checks().stream()
-                        .filter(check -> check.notNull() && check.name().equals(drop.name().text()))
+                        .filter(check -> check.notNull()
+                                && check.name().equals(drop.name().text()))
                         .forEach(check -> allowNulls(table.columns().get(check.column(table)), drop));
                 ddl.drop(
                         List.of(ObjectCommands.requireConstraint(ddl, table, drop.name())),
@@ -209,11 +209,13 @@ final class AlterTableExecutor {
                             ? ddl.store(source, table.name(), current, names).text()
                             : null);
         }
+        ColumnDef before = current.columns().get(current.ordinalOf(column.name()));
         alter(new TableAlteration.ChangeType(
                 current.ordinalOf(column.name()),
                 column.type(),
                 context.session().zone(),
-                using));
+                using,
+                sql -> ExplicitCasts.keepsResult(sql, before, column.type())));
     }
 
     private RowExpr domainCheck(ColumnDef column) {
@@ -321,11 +323,14 @@ final class AlterTableExecutor {
             ddl.schema().constraints().addCheck(table, check.withValidated(!notValid || !nullable));
         } else if (existing != null && !existing.validated() && !notValid) {
             throw existing.notValidatedError(table);
-        } else if (existing != null && node.name() != null && !node.name().text().equals(existing.name())) {
+        } else if (existing != null
+                && node.name() != null
+                && !node.name().text().equals(existing.name())) {
             throw errorAt(
                     node,
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    describe(table, node.column().text()) + " already has not-null constraint \"" + existing.name() + "\"");
+                    describe(table, node.column().text()) + " already has not-null constraint \"" + existing.name()
+                            + "\"");
         }
     }
 
@@ -456,7 +461,9 @@ final class AlterTableExecutor {
         for (TableConstraint constraint : constraints) {
             TableDef current = ddl.current(table);
             if (constraint instanceof TableConstraint.Check check) {
-                ddl.schema().constraints().addCheck(current, specs.check(check, ddl).withValidated(!notValid));
+                ddl.schema()
+                        .constraints()
+                        .addCheck(current, specs.check(check, ddl).withValidated(!notValid));
             } else if (constraint instanceof TableConstraint.NotNull notNull) {
                 addNotNull(ddl, current, notNull, notValid);
             } else if (constraint instanceof TableConstraint.ForeignKey key) {
