@@ -1,5 +1,7 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.storage.type.DateTimes;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,17 @@ public final class SessionRowEvaluator implements RowEvaluator {
     public SessionRowEvaluator(TableChecks.Cache checks, Supplier<? extends EvaluationContext> context) {
         this.checks = checks;
         this.context = context;
+    }
+
+    @Override
+    public ZoneId zone() {
+        return context.get().session().zone();
+    }
+
+    @Override
+    public long nowMicros() {
+        EvaluationContext evaluation = context.get();
+        return DateTimes.toMicros(evaluation.session().services().transactionTime(evaluation.statementTime()));
     }
 
     @Override

@@ -209,6 +209,8 @@ class StoredFormatTest {
             return random.nextBoolean();
         } else if (raw == String.class) {
             return "ü".repeat(random.nextInt(4));
+        } else if (raw == byte[].class) {
+            return new byte[random.nextInt(3)];
         } else if (raw.isEnum()) {
             return raw.getEnumConstants()[random.nextInt(raw.getEnumConstants().length)];
         } else if (raw == SqlType.class) {
