@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import java.util.stream.Stream;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -149,6 +150,13 @@ public final class SessionLocks {
 
     public void releaseSessionLocks() {
         releaseAfter(sessionLocks, 0);
+    }
+
+    /** Returns the IDs of the tables whose writers a transaction-level lock excludes. */
+    public Stream<Long> exclusiveObjectIds() {
+        return transactionLocks.keySet().stream()
+                .filter(request -> request.key.kind() == LockKey.Kind.TABLE && request.mode.excludesWriters())
+                .map(request -> request.key.objectId());
     }
 
     public int transactionLockCount() {

@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import java.util.stream.Stream;
 import java.util.function.Consumer;
 import java.util.Optional;
 import org.tarndb.txn.ddl.BlockingRequiredException;
@@ -151,7 +152,7 @@ public final class Transaction {
     public ReadView view() {
         requireActive();
         try {
-            return state.viewOf(state.versionToRead());
+            return state.viewForReading(state.versionToRead());
         } catch (TarnException e) {
             if (e.code() == ErrorCode.SCHEMA_CHANGED) {
                 // The catalog changes conflict with a commit, so no later statement could be planned.
@@ -168,14 +169,13 @@ public final class Transaction {
      * @throws TarnException DEPENDENCY_ROLLED_BACK, LOCK_TIMEOUT, INTERRUPTED or the cancellation error
      */
     public ReadView queryView(Cancellation cancellation) {
-        cutOver(cancellation);
         suspendOuterStatement();
         try {
             awaitDependencies(cancellation);
         } catch (TarnException e) {
             throw rollBackIfFatal(e);
         }
-        return state.viewOf(state.versionToRead());
+        return state.viewForReading(state.versionToRead());
     }
 
     /** Waits and fails like {@link #queryView}, but leaves the rollback to the caller. */
@@ -196,7 +196,7 @@ public final class Transaction {
      * @throws TarnException the body's error, READ_ONLY_TRANSACTION, a constraint violation or SERIALIZATION_FAILURE
      */
     public <R> R execute(String description, Cancellation cancellation, StatementBody<R> body) {
-        cutOver(cancellation);
+        requireWritable();
         return run(description, cancellation, body);
     }
 
@@ -209,7 +209,7 @@ public final class Transaction {
      */
     public @Nullable Job startJob(
             String description, Cancellation cancellation, JobSettings settings, StatementBody<?> ddl) {
-        return run(
+        return execute(
                         description,
                         cancellation,
                         scope -> Optional.ofNullable(online().start(scope.statement(), settings, () -> ddl.run(scope))))
@@ -229,15 +229,29 @@ public final class Transaction {
             JobSettings settings,
             Consumer<JobStatus> listener,
             StatementBody<?> ddl) {
-        run(description, cancellation, scope -> {
+        execute(description, cancellation, scope -> {
             online().build(scope.statement(), settings, listener, () -> ddl.run(scope));
             return true;
         });
     }
 
-    /** Returns what DDL would do, without waiting for locks or reading rows. */
-    public DdlPlan explain(String description, Cancellation cancellation, StatementBody<?> ddl) {
-        return run(description, cancellation, scope -> online().explain(scope.statement(), () -> ddl.run(scope)));
+    /**
+     * Returns what DDL would do, without waiting for locks or reading rows. The transaction may be read-only.
+     *
+     * @param plansJobs whether to find out if jobs can read the rows
+     */
+    public DdlPlan explain(String description, Cancellation cancellation, boolean plansJobs, StatementBody<?> ddl) {
+        register();
+        return run(description, cancellation, scope -> online().explain(scope.statement(), plansJobs, () -> ddl.run(scope)));
+    }
+
+    /** Returns the IDs of the tables, views, sequences and types whose writers the transaction excludes. */
+    public Stream<Long> exclusiveObjectIds() {
+        return state.exclusiveObjectIds();
+    }
+
+    public boolean hasChangedSchema() {
+        return !state.changes().catalogChanges().isEmpty() || !state.deferred().isEmpty();
     }
 
     /** Returns the IDs of the objects that the transaction cannot use before {@link #cutOver}. */
@@ -251,7 +265,7 @@ public final class Transaction {
      */
     public void cutOver(Cancellation cancellation) {
         if (!state.deferred().isEmpty()) {
-            run("the cut-over of its schema changes", cancellation, scope -> {
+            execute("the cut-over of its schema changes", cancellation, scope -> {
                 online().cutOver(scope.statement());
                 return true;
             });
@@ -272,7 +286,6 @@ public final class Transaction {
     }
 
     private <R> R run(String description, Cancellation cancellation, StatementBody<R> body) {
-        requireWritable();
         suspendOuterStatement();
         StatementScope outer = running;
         StatementFrame frame = state.beginStatement(description, cancellation, false);

@@ -292,6 +292,7 @@ class JobModelTest {
                 }
                 if (random.nextBoolean()) {
                     // Rewriting every row with its own values uses the adopted stores, and changes no model row.
+                    transaction.cutOver(Cancellation.never());
                     transaction.execute("UPDATE", Cancellation.never(), scope -> {
                         TableDef table = table(scope.view());
                         scope.lockTarget(table, SearchPath.DEFAULT);

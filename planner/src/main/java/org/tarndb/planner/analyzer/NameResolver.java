@@ -59,7 +59,8 @@ public record NameResolver(Catalog catalog, SearchPath path) {
                 name, candidate -> catalog.index(candidate) != null || catalog.tableOfConstraint(candidate) != null);
     }
 
-    private ObjectName resolve(QualifiedName name, Predicate<ObjectName> exists) {
+    /** Qualifies a name with the first schema of the search path in which it exists. */
+    public ObjectName resolve(QualifiedName name, Predicate<ObjectName> exists) {
         String last = name.last().text();
         if (!name.isSimple()) {
             return new ObjectName(schemaOf(name), last);

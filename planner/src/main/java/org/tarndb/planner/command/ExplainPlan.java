@@ -1,5 +1,6 @@
 package org.tarndb.planner.command;
 
+import org.tarndb.planner.command.ddl.DdlCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -65,10 +66,18 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name)
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (String line : options.analyze()
                 ? analyze(session)
-                : describe(explained, new Explainer(options.costs(), false, null))) {
+                : describe(session)) {
             rows.add(new @Nullable Object[] {line});
         }
         return new ListRows(COLUMNS, rows);
+    }
+
+    private List<String> describe(SessionControl session) {
+        List<String> lines = new ArrayList<>(describe(explained, new Explainer(options.costs(), false, null)));
+        if (explained instanceof DdlCommand ddl) {
+            lines.addAll(ddl.explain(session, options.costs()));
+        }
+        return lines;
     }
 
     private List<String> describe(StatementPlan plan, Explainer explainer) {

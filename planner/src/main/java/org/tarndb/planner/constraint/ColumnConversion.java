@@ -1,5 +1,8 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.ExpressionBinder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
@@ -30,7 +33,7 @@ public final class ColumnConversion implements RowExpression {
     private final boolean reproducible;
 
     /** @param value an expression whose column references are the ordinals of the table */
-    public ColumnConversion(TableDef table, Expr value, ColumnDef column, BindContext names, EvaluationContext context) {
+    ColumnConversion(TableDef table, Expr value, ColumnDef column, BindContext names, EvaluationContext context) {
         Expr check = column.domain() != null && column.domain().hasConstraints()
                 ? DomainBinder.checkColumn(column, 0, names)
                 : null;
@@ -40,6 +43,12 @@ public final class ColumnConversion implements RowExpression {
         this.label = table.name() + "." + column.name();
         this.context = context;
         this.reproducible = Exprs.input(value) != Input.SESSION && (check == null || Exprs.input(check) != Input.SESSION);
+    }
+
+    /** Binds an expression over the columns of a table, as in a USING clause. */
+    public static ColumnConversion bind(TableDef table, Expression value, ColumnDef column, BindContext names, EvaluationContext context) {
+        Expr bound = new ExpressionBinder(names, RowScope.of(table, null), "transform expressions").bindAssigned(value, column);
+        return new ColumnConversion(table, bound, column, names, context);
     }
 
     /** Returns whether a background job, which knows only the time and the time zone, gets the same results. */

@@ -1,5 +1,17 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.function.Function.Input;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.catalog.JobDef;
+import org.jspecify.annotations.Nullable;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -57,6 +69,37 @@ public final class RowExpressionService implements RowExpressionCompiler {
         CompiledRowExpression compiled = compileCached(table, new Key(sql, names, types, TypeDef.usedBy(types)));
         return compiled.withColumns(
                 compiled.columns().stream().map(ordinals::get).toList());
+    }
+
+    @Override
+    public RowExpression compile(
+            TableDef table, String sql, @Nullable ColumnDef assignedTo, JobDef.Environment environment) {
+        EvaluationContext context = new RowEvaluationContext(
+                RowEvaluationContext.INSTANCE.session().withZone(environment.zone()),
+                DateTimes.toInstant(environment.nowMicros()));
+        Expression node = parseCached(sql).node;
+        if (assignedTo == null) {
+            BoundRowExpression condition = new RowExpressionBinder(table, "check constraint", node).bindCheck();
+            // Writers would compare their rows with the time at which the job started.
+            requireReproducible(Exprs.input(condition.expr()) == Input.TIME_ZONE, sql);
+            ColumnDef result = new ColumnDef("condition", SqlType.BOOLEAN, true, null);
+            return new ColumnConversion(
+                    table, Exprs.remapColumns(condition.expr(), condition.columns()::get), result, BindContext.of(Catalog.empty(), SearchPath.DEFAULT), context);
+        }
+        Catalog types = Catalog.empty();
+        for (SchemaObject type : environment.objects()) {
+            types = types.withSchema(type.name().schema()).withObject(type);
+        }
+        ColumnConversion conversion =
+                ColumnConversion.bind(table, node, assignedTo, BindContext.of(types, SearchPath.DEFAULT), context);
+        requireReproducible(conversion.isReproducible(), sql);
+        return conversion;
+    }
+
+    private static void requireReproducible(boolean reproducible, String sql) {
+        if (!reproducible) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "the result of " + sql + " varies");
+        }
     }
 
     private static Parsed parseCached(String sql) {

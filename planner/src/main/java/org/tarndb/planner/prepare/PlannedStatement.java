@@ -156,6 +156,6 @@ public record PlannedStatement(
     }
 
     private static long rowCount(ReadView view, TableDef table) {
-        return view.table(table).estimate(KeyRange.all());
+        return view.statistics(table).estimate(KeyRange.all());
     }
 }

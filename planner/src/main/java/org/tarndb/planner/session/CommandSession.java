@@ -1,5 +1,13 @@
 package org.tarndb.planner.session;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.txn.StatementBody;
+import java.util.Optional;
+import java.util.Set;
+import org.tarndb.txn.schema.OnlineDdl;
+import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
 import java.util.function.Consumer;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
@@ -100,7 +108,50 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void write(Consumer<StatementScope> body) {
-        session.executor().write(Passwords.redact(parsed.sql()), context.cancellation(), scope -> {
+        session.executor().write(false, cancellation(), transaction -> {
+            transaction.cutOver(cancellation());
+            return transaction.execute(description(), cancellation(), authorized(body));
+        });
+    }
+
+    @Override
+    public void writeProvisionally(JobSettings settings, Consumer<StatementScope> ddl) {
+        session.executor().write(false, cancellation(), transaction -> {
+            transaction.executeProvisional(description(), cancellation(), settings, this::reportProgress, authorized(ddl));
+            return true;
+        });
+    }
+
+    @Override
+    public @Nullable Job startJob(JobSettings settings, Consumer<StatementScope> ddl) {
+        return session.executor()
+                .write(true, cancellation(), transaction -> Optional.ofNullable(
+                        transaction.startJob(description(), cancellation(), settings, authorized(ddl))))
+                .orElse(null);
+    }
+
+    @Override
+    public DdlPlan explain(boolean plansJobs, boolean alone, Consumer<StatementScope> ddl) {
+        return session.executor().inTransaction(alone, cancellation(),
+                transaction -> transaction.explain(description(), cancellation(), plansJobs, authorized(ddl)));
+    }
+
+    @Override
+    public OnlineDdl onlineDdl() {
+        return session.settings().onlineDdl();
+    }
+
+    @Override
+    public Set<Long> blockedTableIds() {
+        return session.transaction().blockedTableIds();
+    }
+
+    private String description() {
+        return Passwords.redact(parsed.sql());
+    }
+
+    private StatementBody<Boolean> authorized(Consumer<StatementScope> body) {
+        return scope -> {
             context.setView(scope.view());
             if (session.identity().isAdministrator()) {
                 body.accept(scope);
@@ -108,7 +159,7 @@ final class CommandSession implements SessionControl {
                 writeAuthorized(scope, body);
             }
             return true;
-        });
+        };
     }
 
     private void writeAuthorized(StatementScope scope, Consumer<StatementScope> body) {

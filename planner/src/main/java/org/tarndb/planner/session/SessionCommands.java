@@ -116,6 +116,13 @@ final class SessionCommands {
     }
 
     void commit(Commit node) {
+        session.executor().requireNotNested();
+        try {
+            session.transaction().cutOver(control.cancellation());
+        } catch (TarnException e) {
+            session.rollback();
+            throw e;
+        }
         session.commit();
     }
 

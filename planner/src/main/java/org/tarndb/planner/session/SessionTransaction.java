@@ -4,6 +4,10 @@ import static org.tarndb.txn.isolation.IsolationLevel.READ_COMMITTED;
 import static org.tarndb.txn.isolation.IsolationLevel.REPEATABLE_READ;
 import static org.tarndb.txn.isolation.IsolationLevel.SERIALIZABLE;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.Set;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -299,6 +303,25 @@ final class SessionTransaction {
         }
     }
 
+    boolean hasChangedSchema() {
+        return open != null && open.hasChangedSchema();
+    }
+
+    /** Returns the IDs of the committed tables whose writers wait for the open transaction or its explicit locks. */
+    Set<Long> blockedTableIds() {
+        Catalog committed = database.confirmedVersion().catalog();
+        return Stream.concat(locks.exclusiveObjectIds(), open == null ? Stream.empty() : open.exclusiveObjectIds())
+                .filter(id -> committed.object(id) instanceof TableDef table && !table.name().isTemporary())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Takes the deferred locks before a commit, which cannot be canceled while it waits for them. */
+    void cutOver(Cancellation cancellation) {
+        if (open != null && blockFailure == null) {
+            open.cutOver(cancellation);
+        }
+    }
+
     boolean hasChanges() {
         Transaction transaction = open;
         return transaction != null && transaction.hasChanges();
@@ -570,6 +593,7 @@ final class SessionTransaction {
             return;
         }
         try {
+            transaction.cutOver(Cancellation.never());
             transaction.execute("COMMIT", Cancellation.never(), scope -> {
                 TableCommands.runOnCommit(onCommit, scope);
                 return true;

@@ -1,5 +1,8 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.txn.schema.OnlineDdl;
+import java.util.function.Function;
 import java.io.Reader;
 import java.io.Writer;
 import java.util.List;
@@ -320,6 +323,9 @@ final class StatementExecutor {
         if (context.view() == null && needsCurrentState(prepared, plan)) {
             transaction.awaitCurrent(context.cancellation());
         }
+        if (transaction.hasChangedSchema() && (plan.operators() != null || !(plan instanceof CommandPlan))) {
+            applyMigrationRules(prepared, context);
+        }
         long limit = context == outermost && !exports ? maxRows : 0;
         if (plan instanceof QueryPlan) {
             return query(prepared, context, mode, limit);
@@ -328,6 +334,17 @@ final class StatementExecutor {
             return lock(prepared, context, mode, limit);
         }
         return plan instanceof CommandPlan ? command(prepared, context) : write(prepared, context);
+    }
+
+    private void applyMigrationRules(DefaultPreparedSql prepared, StatementContext context) {
+        boolean rejectsScans = settings.onlineDdl() == OnlineDdl.REQUIRE;
+        if ((rejectsScans || !transaction.current().deferredObjectIds().isEmpty())
+                && !(prepared.parsed().statement() instanceof Explain explain && !explain.analyze())) {
+            try (Pin pin = engine.database().stores().pin()) {
+                preparer.currentPlan(prepared, transaction.view(), context);
+                MigrationRules.apply(transaction, prepared.planned(), rejectsScans, context.cancellation());
+            }
+        }
     }
 
     private static TarnException notReadOnly(DefaultPreparedSql prepared) {
@@ -448,27 +465,34 @@ final class StatementExecutor {
         return plan.execute(new CommandSession(session, prepared, context));
     }
 
-    /** Runs a writing statement in the open transaction or, in auto-commit mode, in its own transaction. */
-    <R> R write(String sql, Cancellation cancellation, StatementBody<R> body) {
-        if (!transaction.commitsEachStatement()) {
-            Transaction current = transaction.current();
-            requireWritable(current);
-            return current.execute(sql, cancellation, body);
+    private <R> R write(String sql, Cancellation cancellation, StatementBody<R> body) {
+        return write(false, cancellation, current -> current.execute(sql, cancellation, body));
+    }
+
+    /** Runs a writing statement like {@link #inTransaction}. */
+    <R> R write(boolean alone, Cancellation cancellation, Function<Transaction, R> statement) {
+        return inTransaction(alone, cancellation, current -> statement.apply(requireWritable(current)));
+    }
+
+    /** Runs a statement in the open transaction or, if {@code alone} or in auto-commit mode, in one of its own. */
+    <R> R inTransaction(boolean alone, Cancellation cancellation, Function<Transaction, R> statement) {
+        if (!alone && !transaction.commitsEachStatement()) {
+            return statement.apply(transaction.current());
         }
         try {
-            return runAndCommit(sql, cancellation, body);
+            return runAndCommit(cancellation, statement);
         } finally {
             transaction.endStatement();
         }
     }
 
-    private <R> R runAndCommit(String sql, Cancellation cancellation, StatementBody<R> body) {
+    private <R> R runAndCommit(Cancellation cancellation, Function<Transaction, R> statement) {
         Transaction implicit = transaction.beginForStatement();
         for (int attempt = 1; ; attempt++) {
             try {
-                requireWritable(implicit);
-                R result = implicit.execute(sql, cancellation, body);
+                R result = statement.apply(implicit);
                 if (!autoCommitSuspended) {
+                    implicit.cutOver(cancellation);
                     transaction.commit(implicit);
                 }
                 return result;
@@ -485,12 +509,13 @@ final class StatementExecutor {
         }
     }
 
-    private static void requireWritable(Transaction current) {
+    private static Transaction requireWritable(Transaction current) {
         if (current.isReadOnly()) {
             throw new TarnException(
                             ErrorCode.READ_ONLY_TRANSACTION, "cannot modify or lock data in a read-only transaction")
                     .withHint("Use a read-write connection and a READ WRITE transaction.");
         }
+        return current;
     }
 
     /** Returns a writing statement's plan after locking its tables, which may restart it (rule S3). */

@@ -85,7 +85,7 @@ record StatementPlanner(
         QueryPlanners planners = session.engine().planners();
         SearchPath path = parsed.path();
         List<@Nullable SqlType> types = parsed.parameterTypes();
-        return new CreateTableAsPlan(node, source.parameterTypes(), (scope, running) -> {
+        return new CreateTableAsPlan(node, source, (scope, running) -> {
             PrivilegeCollector needed = new PrivilegeCollector();
             StatementPlan plan =
                     QueryPlanners.planQuery(node.query(), planners.create(path, scope.view(), types, running, needed));

@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.command.ddl.AlterTablePlan;
+import org.tarndb.planner.command.ddl.DdlCommand;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -212,13 +214,13 @@ final class StatementTable {
                 AlterTable.class,
                 node -> "ALTER " + node.type(),
                 StatementRules::alterTable,
-                plan(DdlPlanner::alterTable));
-        define(Truncate.class, "TRUNCATE TABLE", StatementRules::truncate, ddl(TableCommands::truncate));
+                plan(AlterTablePlan::new));
+        define(Truncate.class, "TRUNCATE TABLE", StatementRules::truncate, plan(DdlPlanner::truncate));
         define(
                 CreateView.class,
                 "CREATE VIEW",
                 CHECKED_WHEN_RUN,
-                (planner, node) -> new CreateViewPlan(node, planner.queriesAtExecution()));
+                (planner, node) -> DdlCommand.of(new CreateViewPlan(node, planner.queriesAtExecution())::create));
         define(CreateSequence.class, "CREATE SEQUENCE", CHECKED_WHEN_RUN, ddl(SequenceCommands::create));
         define(
                 AlterSequence.class,
@@ -258,9 +260,9 @@ final class StatementTable {
     }
 
     private static void indexes() {
-        define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::of));
+        define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::new));
         define(AlterJob.class, "ALTER JOB", owner(ObjectType.INDEX, AlterJob::name), plan(DdlPlanner::alterJob));
-        define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::of));
+        define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::new));
     }
 
     private static void users() {
@@ -336,7 +338,7 @@ final class StatementTable {
 
     /** Plans a statement that changes the catalog in the session's transaction. */
     private static <T> Planner<T> ddl(BiConsumer<DdlContext, T> executor) {
-        return plan(node -> DdlPlanner.command(ddl -> executor.accept(ddl, node)));
+        return plan(node -> DdlCommand.of(ddl -> executor.accept(ddl, node)));
     }
 
     @SuppressWarnings("unchecked") // An entry accepts the instances of the class under which it is stored.

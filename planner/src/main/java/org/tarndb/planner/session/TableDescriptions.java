@@ -56,7 +56,7 @@ final class TableDescriptions {
                         .map(key -> describeForeignKey(view.catalog(), table, key))
                         .toList(),
                 grants,
-                () -> view.table(table).count());
+                () -> view.statistics(table).count());
     }
 
     /** Describes the system views by querying them, because they are not in the catalog. */

@@ -92,7 +92,7 @@ final class PgRelationViews {
 
     private static double rowCount(PgRelation relation, Scan scan) {
         return relation.object() instanceof TableDef table
-                ? (float) scan.context().view().table(table).estimate(KeyRange.all())
+                ? (float) scan.context().view().statistics(table).estimate(KeyRange.all())
                 : -1;
     }
 

@@ -159,7 +159,7 @@ class BuildControlTest {
     }
 
     @Test
-    void acceptsMemoryOptionForOfflineAndOnlineBuilds() {
+    void acceptsMemoryOptionForOfflineAndOnlineJobs() {
         client.run("CREATE INDEX i ON t (v) WITH (memory = '64 MB')");
         client.run("CREATE INDEX j ON t (v) WITH (memory = DEFAULT) ONLINE");
         assertEquals("[[j, null]]", view("name, memory_bytes"));

@@ -244,7 +244,7 @@ class DdlAndWritersTest {
     }
 
     @Test
-    void queriesAndOnlineBuildsDoNotWait() {
+    void queriesAndOnlineJobsDoNotWait() {
         first.run("BEGIN");
         first.run("SELECT * FROM t");
         migration.run("BEGIN");

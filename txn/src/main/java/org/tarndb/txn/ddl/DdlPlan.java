@@ -1,5 +1,6 @@
 package org.tarndb.txn.ddl;
 
+import org.tarndb.storage.catalog.Catalog;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -11,11 +12,11 @@ import org.tarndb.txn.lock.LockMode;
  *
  * @param locks the strongest lock on each table, view, sequence and type, by object ID
  * @param work the passes over all rows that the blocking form makes, in order
- * @param jobs the jobs that replace these passes in the online form; empty if there is a {@code blockingReason}
+ * @param catalog the catalog after the statement
  * @param blockingReason why the work cannot be done online, or null
  */
 public record DdlPlan(
-        SortedMap<Long, LockMode> locks, List<Work> work, List<JobDef> jobs, @Nullable String blockingReason) {
+        SortedMap<Long, LockMode> locks, List<Work> work, Catalog catalog, @Nullable String blockingReason) {
     /**
      * A pass over all rows of a table.
      *

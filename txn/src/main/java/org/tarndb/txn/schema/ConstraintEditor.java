@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.ddl.DdlPlan;
 import java.util.function.Consumer;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -162,6 +163,7 @@ public final class ConstraintEditor {
         for (CheckDef check : table.checks()) {
             if (check.name().equals(name)) {
                 if (!check.validated()) {
+                    recordScan(table, DdlPlan.Work.Kind.CHECK, name);
                     validate(table, check, statement.defers(table.id()));
                 }
                 return;
@@ -171,6 +173,7 @@ public final class ConstraintEditor {
             if (key.name().equals(name)) {
                 requireNotBeingBuilt(key);
                 if (!key.isValidated()) {
+                    recordScan(table, DdlPlan.Work.Kind.FOREIGN_KEY, name);
                     statement.lock(LockKey.table(key.referencedTableId()), LockMode.ROW_SHARE);
                     scanTip(tip -> addAndValidate(table, key.withState(ForeignKeyState.ACTIVE)));
                 }
@@ -180,6 +183,13 @@ public final class ConstraintEditor {
         throw new TarnException(
                 ErrorCode.WRONG_OBJECT_TYPE,
                 "constraint \"" + name + "\" is not a foreign key, check, or not-null constraint");
+    }
+
+    private void recordScan(TableDef table, DdlPlan.Work.Kind kind, String name) {
+        DdlRecorder recorder = statement.recorder();
+        if (recorder != null) {
+            recorder.scan(table, kind, name);
+        }
     }
 
     private void validate(TableDef table, CheckDef check, boolean deferred) {

@@ -46,19 +46,26 @@ public final class OnlineChanges {
     }
 
     /** Runs DDL without locks or passes over rows, undoes it, and returns what it would do. */
-    public DdlPlan explain(RunningStatement statement, Runnable ddl) {
+    public DdlPlan explain(RunningStatement statement, boolean plansJobs, Runnable ddl) {
         TransactionState.Mark before = transaction.mark();
         DdlRecorder recorder = statement.record(true);
-        DdlPlan plan = recorder.plan(
-                plan(statement, recorder, ddl).stream().map(JobPlanner.Plan::job).toList());
+        apply(statement, ddl);
+        if (plansJobs) {
+            JobPlanner.plan(statement, recorder);
+        }
+        DdlPlan plan = recorder.plan();
         transaction.restore(before);
         return plan;
     }
 
-    private List<JobPlanner.Plan> plan(RunningStatement statement, DdlRecorder recorder, Runnable ddl) {
+    private void apply(RunningStatement statement, Runnable ddl) {
         removeUndone(); // The statement may have restarted.
         ddl.run();
         JobConflicts.check(statement.tip().catalog(), statement.catalog());
+    }
+
+    private List<JobPlanner.Plan> plan(RunningStatement statement, DdlRecorder recorder, Runnable ddl) {
+        apply(statement, ddl);
         return JobPlanner.plan(statement, recorder);
     }
 

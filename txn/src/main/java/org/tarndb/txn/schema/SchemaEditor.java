@@ -79,6 +79,12 @@ public final class SchemaEditor {
         return new PublicationEditor(statement);
     }
 
+    /** Returns whether the statement is only being explained. */
+    public boolean explains() {
+        DdlRecorder recorder = statement.recorder();
+        return recorder != null && recorder.explains();
+    }
+
     /** Returns a new object ID. */
     public long nextId() {
         return transaction.context().nextObjectId();

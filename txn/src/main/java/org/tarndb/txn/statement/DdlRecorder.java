@@ -94,7 +94,14 @@ public final class DdlRecorder {
         }
     }
 
-    public DdlPlan plan(List<JobDef> jobs) {
-        return new DdlPlan(locks, work, blockingReason == null ? jobs : List.of(), blockingReason);
+    /** Records a pass over the rows of a table that needs no job, because it excludes no writers. */
+    public void scan(TableDef table, DdlPlan.Work.Kind kind, String name) {
+        if (isShared(table.id())) {
+            work.add(new DdlPlan.Work(table.id(), kind, name));
+        }
+    }
+
+    public DdlPlan plan() {
+        return new DdlPlan(locks, work, statement.catalog(), blockingReason);
     }
 }

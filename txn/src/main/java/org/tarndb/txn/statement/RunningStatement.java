@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.txn.view.VersionReadView;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
@@ -130,6 +131,9 @@ public final class RunningStatement {
     public TableDef lockForWriting(TableDef planned) {
         if (isUnchanged(planned)) {
             return planned;
+        }
+        if (transaction.deferred().covers(planned.id())) {
+            throw VersionReadView.deferredTableError(planned);
         }
         for (TableDef locked : lockedTables) {
             if (locked == planned) {

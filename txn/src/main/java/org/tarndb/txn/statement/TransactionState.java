@@ -1,5 +1,8 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.txn.lock.LockMode;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tarndb.txn.ddl.JobConflicts;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
@@ -188,7 +191,22 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Returns a writing statement's view, which rejects stale tables so that a backfill or copy misses no row. */
     public VersionReadView viewForWriting(DatabaseVersion version) {
-        return staleTables.isEmpty() ? viewOf(version) : viewOf(version).rejecting(staleTables);
+        return viewRejecting(version, staleTables);
+    }
+
+    public VersionReadView viewForReading(DatabaseVersion version) {
+        return viewRejecting(version, Set.of());
+    }
+
+    private VersionReadView viewRejecting(DatabaseVersion version, Set<Long> stale) {
+        return stale.isEmpty() && deferred.isEmpty()
+                ? viewOf(version)
+                : viewOf(version).rejecting(stale, deferred.locks().keySet().stream().collect(Collectors.toMap(id -> id, deferred.rewrites()::containsKey)));
+    }
+
+    /** Returns the IDs of the tables, views, sequences and types whose writers the transaction excludes. */
+    public Stream<Long> exclusiveObjectIds() {
+        return exclusiveTables.stream().filter(id -> context.locks.holds(owner, LockKey.table(id), LockMode.SHARE));
     }
 
     /** Returns the version for an attempt to run a writing statement. A READ COMMITTED restart reads the tip. */

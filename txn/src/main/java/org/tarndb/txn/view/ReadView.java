@@ -24,4 +24,9 @@ public interface ReadView {
 
     /** Returns the view of a table from {@link #catalog()}. */
     TableView table(TableDef table);
+
+    /** Returns a view for estimates. Unlike {@link #table}, it accepts a table whose cut-over is still deferred. */
+    default TableView statistics(TableDef table) {
+        return table(table);
+    }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.txn.view;
 
+import org.tarndb.storage.version.TableVersion;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -21,6 +23,7 @@ public final class VersionReadView implements ReadView {
     private final WriteSetIndexes writeSetIndexes;
     private final @Nullable ReadSet reads;
     private final Set<Long> staleTables;
+    private final Map<Long, Boolean> deferredTables;
 
     /**
      * Creates a view.
@@ -34,7 +37,7 @@ public final class VersionReadView implements ReadView {
             WriteSet writeSet,
             WriteSetIndexes writeSetIndexes,
             @Nullable ReadSet reads) {
-        this(version, catalog, writeSet, writeSetIndexes, reads, Set.of());
+        this(version, catalog, writeSet, writeSetIndexes, reads, Set.of(), Map.of());
     }
 
     private VersionReadView(
@@ -43,7 +46,9 @@ public final class VersionReadView implements ReadView {
             WriteSet writeSet,
             WriteSetIndexes writeSetIndexes,
             @Nullable ReadSet reads,
-            Set<Long> staleTables) {
+            Set<Long> staleTables,
+            Map<Long, Boolean> deferredTables) {
+        this.deferredTables = deferredTables;
         this.staleTables = staleTables;
         this.version = version;
         this.catalog = catalog;
@@ -63,9 +68,20 @@ public final class VersionReadView implements ReadView {
         return new VersionReadView(version, version.usableCatalog(), WriteSet.EMPTY, NO_INDEXES);
     }
 
-    /** Returns a copy in which reading one of the tables fails with SERIALIZATION_FAILURE. */
-    public VersionReadView rejecting(Set<Long> tableIds) {
-        return new VersionReadView(version, catalog, writeSet, writeSetIndexes, reads, tableIds);
+    /**
+     * Returns a copy that rejects reads of some tables.
+     *
+     * @param stale the IDs of the tables that fail with SERIALIZATION_FAILURE
+     * @param deferred the IDs of the tables that await their cut-over, each with whether it changes the row format
+     */
+    public VersionReadView rejecting(Set<Long> stale, Map<Long, Boolean> deferred) {
+        return new VersionReadView(version, catalog, writeSet, writeSetIndexes, reads, stale, deferred);
+    }
+
+    /** Creates the error for an access that should have been preceded by the transaction's cut-over. */
+    public static TarnException deferredTableError(TableDef table) {
+        return new TarnException(ErrorCode.OBJECT_IN_USE, "cannot access " + table.describe() + " before its schema change has cut over")
+                .withHint("Query the table first, or commit.");
     }
 
     /** Creates the error for a schema change that needs rows that are missing from the read snapshot. */
@@ -99,7 +115,22 @@ public final class VersionReadView implements ReadView {
     }
 
     @Override
+    public TableView statistics(TableDef table) {
+        Boolean rewritten = deferredTables.get(table.id());
+        return rewritten == null
+                ? table(table)
+                : new VersionTableView(
+                        table,
+                        rewritten ? TableVersion.empty() : writeSet.baseIn(version, table.id()),
+                        writeSet.changesOf(table.id()),
+                        writeSetIndexes);
+    }
+
+    @Override
     public TableView table(TableDef table) {
+        if (!deferredTables.isEmpty() && deferredTables.containsKey(table.id())) {
+            throw deferredTableError(table);
+        }
         if (!staleTables.isEmpty() && staleTables.contains(table.id()) && !writeSet.isTruncated(table.id())) {
             throw staleTableError(table);
         }

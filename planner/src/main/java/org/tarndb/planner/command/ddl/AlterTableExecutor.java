@@ -68,7 +68,8 @@ final class AlterTableExecutor {
 
     /** Runs all actions of a statement. */
     static void execute(DdlContext ddl, AlterTable node) {
-        LockMode mode = node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
+        // With ONLINE, the stronger lock leaves a validation to a job, which can be paced and paused.
+        LockMode mode = node.online() == null && node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
                 ? LockMode.SHARE_UPDATE_EXCLUSIVE
                 : LockMode.ACCESS_EXCLUSIVE;
         SchemaObject target = ddl.lock(node.table(), ddl.actualType(node.table(), node.type()), node.ifExists(), mode);
@@ -199,9 +200,7 @@ final class AlterTableExecutor {
         if (value != null || (column.domain() != null && column.domain().hasConstraints())) {
             Expression source = value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
             BindContext names = ddl.newBindContext();
-            Expr bound = new ExpressionBinder(names, RowScope.of(current, null), "transform expressions")
-                    .bindAssigned(source, column);
-            ColumnConversion conversion = new ColumnConversion(current, bound, column, names, context);
+            ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
             using = new TableAlteration.Using(
                     column.type(),
                     row -> conversion.evaluate(current.layout(), row),

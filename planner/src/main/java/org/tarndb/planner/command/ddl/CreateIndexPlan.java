@@ -2,6 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.parser.ast.statement.OnlineClause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,61 +27,49 @@ import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 
-/**
- * The plan for CREATE INDEX.
- *
- * <p>Without ONLINE, the index is built inside the session's transaction and blocks writes to the table. With ONLINE,
- * it is built in the background, and the statement waits for the build unless NOWAIT is specified.
- */
-public final class CreateIndexPlan implements CommandPlan {
+/** The plan for CREATE INDEX. */
+public final class CreateIndexPlan extends DdlCommand {
     private final CreateIndex node;
 
-    private final JobSettings settings;
 
-    private CreateIndexPlan(CreateIndex node, JobSettings settings) {
+    public CreateIndexPlan(CreateIndex node) {
+        super(
+                node.online() ? new OnlineClause(node.nowait(), node.options(), node.position()) : null,
+                IndexOptions.ofNewIndex(node.options(), node.online()));
         this.node = node;
-
-        this.settings = settings;
     }
 
-    /** Creates the plan and validates the build options. */
-    public static CreateIndexPlan of(CreateIndex node) {
-        return new CreateIndexPlan(node, IndexOptions.ofNewIndex(node.options(), node.online()));
+    @Override
+    String name() {
+        return "CREATE INDEX";
+    }
+
+    @Override
+    Form form(SessionControl session) {
+        return node.online() ? Form.BUILD : super.form(session);
     }
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        TableDef table = DdlContext.names(session).requireTable(node.table());
-        if (node.online()) {
-            OnlineBuilds.requireNoTransaction(session, "CREATE INDEX ... ONLINE");
-        }
-        ObjectName name = indexName(table, session.view().catalog());
-        if (skipIfExists(name, session)) {
-            return null;
-        }
-        if (node.online()) {
-            build(session, name);
-        } else {
-            create(session);
-        }
-        return null;
+        return !node.online() && skipIfExists(session) ? null : super.run(session);
     }
 
-    private void build(SessionControl session, ObjectName name) {
-        Job build;
+    @Override
+    List<Job> start(SessionControl session) {
+        if (skipIfExists(session)) {
+            return List.of();
+        }
         try {
-            build = OnlineBuilds.start(
-                    session,
-                    () -> DdlContext.names(session).requireTable(node.table()),
-                    current -> spec(current, indexName(current, session.view().catalog()), session));
+            return List.of(OnlineJobs.startWithRetry(session, () -> {
+                TableDef table = DdlContext.names(session).requireTable(node.table());
+                IndexSpec spec = spec(table, indexName(table, session.view().catalog()), session);
+                return session.database().jobs().start(table, spec, session.cancellation());
+            }));
         } catch (TarnException e) {
-            if (e.code() == ErrorCode.DUPLICATE_TABLE && skipIfExists(name, session)) {
-                return; // Another session created the index first.
+            if (e.code() == ErrorCode.DUPLICATE_TABLE && skipIfExists(session)) {
+                return List.of(); // Another session created the index first.
             }
             throw e;
-        }
-        if (!node.nowait()) {
-            OnlineBuilds.await(build, "CREATE INDEX " + build.name(), session);
         }
     }
 
@@ -88,7 +77,8 @@ public final class CreateIndexPlan implements CommandPlan {
      * Returns whether IF NOT EXISTS applies. If the existing index is still being built, waits for it unless NOWAIT is
      * specified.
      */
-    private boolean skipIfExists(ObjectName name, SessionControl session) {
+    private boolean skipIfExists(SessionControl session) {
+        ObjectName name = indexName(DdlContext.names(session).requireTable(node.table()), session.view().catalog());
         IndexDef index = session.view().catalog().index(name);
         if (!node.ifNotExists() || !session.view().catalog().isNameInUse(name)) {
             return false;
@@ -97,21 +87,20 @@ public final class CreateIndexPlan implements CommandPlan {
                 ? null
                 : session.database().jobs().find(name);
         if (build != null && !node.nowait()) {
-            OnlineBuilds.requireNoTransaction(session, "CREATE INDEX IF NOT EXISTS on an index that is being built");
+            OnlineJobs.requireNoTransaction(session, "CREATE INDEX IF NOT EXISTS on an index that is being built");
             build.await(session.cancellation(), session.jobListener()::onProgress);
         }
         return true;
     }
 
-    private void create(SessionControl session) {
-        DdlContext.run(session, ddl -> {
-            TableDef table = ddl.names().requireTable(node.table());
-            ObjectName name = indexName(table, ddl.catalog());
-            IndexSpec spec = spec(table, name, session);
-            if (ddl.reserve(name, node.ifNotExists())) {
-                ddl.schema().indexes().createIndex(table, spec);
-            }
-        });
+    @Override
+    void apply(DdlContext ddl) {
+        TableDef table = ddl.names().requireTable(node.table());
+        ObjectName name = indexName(table, ddl.catalog());
+        IndexSpec spec = spec(table, name, ddl.session());
+        if (ddl.reserve(name, node.ifNotExists())) {
+            ddl.schema().indexes().createIndex(table, spec);
+        }
     }
 
     /** Returns the qualified index name. An index always belongs to the schema of its table. */

@@ -1,5 +1,8 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.planner.exec.Explainer;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.statement.StatementPlan;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +29,7 @@ import org.tarndb.txn.ddl.TableSpec;
 public final class CreateTableAsPlan implements CommandPlan {
     private final CreateTableAs node;
 
-    private final List<SqlType> parameterTypes;
+    private final StatementPlan source;
     private final SourcePlanner planner;
 
     /** A callback that plans the source query against the current catalog and locks its tables. */
@@ -38,18 +41,29 @@ public final class CreateTableAsPlan implements CommandPlan {
     /**
      * Creates the plan.
      *
-     * @param parameterTypes the parameter types of the source query
+     * @param source the plan of the source query when the statement was prepared
      */
-    public CreateTableAsPlan(CreateTableAs node, List<SqlType> parameterTypes, SourcePlanner planner) {
+    public CreateTableAsPlan(CreateTableAs node, StatementPlan source, SourcePlanner planner) {
         this.node = node;
 
-        this.parameterTypes = List.copyOf(parameterTypes);
+        this.source = source;
         this.planner = planner;
     }
 
     @Override
     public List<SqlType> parameterTypes() {
-        return parameterTypes;
+        return source.parameterTypes();
+    }
+
+    @Override
+    public @Nullable Plan operators() {
+        return node.withData() ? source.operators() : null;
+    }
+
+    @Override
+    public List<String> explain(Explainer explainer) {
+        Plan query = operators();
+        return query == null ? List.of() : explainer.format("CREATE TABLE", query);
     }
 
     @Override

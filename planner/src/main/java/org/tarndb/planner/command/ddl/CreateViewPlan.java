@@ -46,19 +46,12 @@ import org.tarndb.txn.view.ReadView;
  *
  * @param planners creates a query planner for the catalog that is current at execution time
  */
-public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementContext, QueryPlanner> planners)
-        implements CommandPlan {
-    @Override
-    public @Nullable Rows run(SessionControl session) {
-        DdlContext.run(session, this::create);
-        return null;
-    }
-
+public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
     private QueryPlanner planner(DdlContext ddl) {
         return planners.apply(ddl.scope().view(), ddl.session().context());
     }
 
-    private void create(DdlContext ddl) {
+    public void create(DdlContext ddl) {
         QueryPlanner planner = planner(ddl);
         PlannedQuery query = planner.context().withFixedLiterals(() -> planner.plan(node.query()));
         List<ColumnDef> columns = TableCommands.columnsOf(ddl, query.columns(), node.columns(), node);

@@ -172,7 +172,9 @@ public record DdlContext(SessionControl session, StatementScope scope) {
     }
 
     void notice(String message) {
-        session.context().session().services().notice(message);
+        if (!schema().explains()) {
+            session.context().session().services().notice(message);
+        }
     }
 
     /** Reserves the name of a new object. Returns false if it is in use and {@code ifNotExists} is true. */

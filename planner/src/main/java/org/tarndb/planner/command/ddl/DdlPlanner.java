@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.planner.api.Rows;
+import org.tarndb.parser.ast.statement.Truncate;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -39,11 +41,6 @@ public final class DdlPlanner {
 
     private DdlPlanner() {}
 
-    /** Returns a plan that runs {@code body} as a writing statement. */
-    public static CommandPlan command(Consumer<DdlContext> body) {
-        return Command.of(session -> DdlContext.run(session, body));
-    }
-
     public static CommandPlan createExtension(CreateExtension node) {
         if (!IGNORED_EXTENSIONS.contains(node.name().text())) {
             throw StatementErrors.unsupported("extension \"" + node.name() + "\"", node.name());
@@ -74,7 +71,7 @@ public final class DdlPlanner {
 
     /** Sets a persistent database property as part of the transaction. */
     public static CommandPlan setDatabase(SetDatabase node) {
-        return command(ddl -> {
+        return Command.of(session -> DdlContext.run(session, ddl -> {
             DatabaseProperty property = DatabaseProperty.forName(node.name().text());
             String value = SettingValues.of(node.name().text(), node.value());
             if (value != null && property == DatabaseProperty.ARCHIVE) {
@@ -90,27 +87,42 @@ public final class DdlPlanner {
                 ddl.session().database().externalAccess().objectStore(value); // Rejects an undefined name.
             }
             ddl.schema().setProperty(property, value);
-        });
+        }));
     }
 
     /** Dropping a single index cancels its build at once. Otherwise, a running build is canceled at commit. */
     public static CommandPlan drop(Drop node) {
-        return Command.of(session -> {
-            Job build = node.type() == ObjectType.INDEX && node.names().size() == 1
-                    ? session.database()
-                            .jobs()
-                            .find(DdlContext.names(session)
-                                    .resolveIndex(node.names().get(0)))
-                    : null;
-            if (build == null || build.kind() != JobKind.INDEX || !cancel(build, "DROP INDEX", session)) {
-                DdlContext.run(session, ddl -> ObjectCommands.drop(ddl, node));
+        return new DdlCommand(null) {
+            @Override
+            void apply(DdlContext ddl) {
+                ObjectCommands.drop(ddl, node);
             }
-        });
+
+            @Override
+            public @Nullable Rows run(SessionControl session) {
+                Job build = node.type() == ObjectType.INDEX && node.names().size() == 1
+                        ? session.database().jobs().find(DdlContext.names(session).resolveIndex(node.names().get(0)))
+                        : null;
+                return build != null && build.kind() == JobKind.INDEX && OnlineJobs.cancelDropped(build, "DROP INDEX", session)
+                        ? null
+                        : super.run(session);
+            }
+        };
     }
 
-    private static boolean cancel(Job build, String statement, SessionControl session) {
-        session.requireWritable(statement);
-        return session.autoCommits() && OnlineBuilds.cancel(build, statement, session);
+    /** Plans TRUNCATE, which reads no rows but cannot defer its locks. */
+    public static CommandPlan truncate(Truncate node) {
+        return new DdlCommand(null) {
+            @Override
+            void apply(DdlContext ddl) {
+                TableCommands.truncate(ddl, node);
+            }
+
+            @Override
+            Form form(SessionControl session) {
+                return Form.DIRECT;
+            }
+        };
     }
 
     /** Pauses, resumes, cancels or reconfigures a running job. */
@@ -118,47 +130,14 @@ public final class DdlPlanner {
         UnaryOperator<JobSettings> change = IndexOptions.parseChanges(node.options());
         return Command.of(session -> {
             session.requireWritable("ALTER JOB");
-            Job build = OnlineBuilds.require(session, node.name());
+            Job build = OnlineJobs.require(session, node.name());
             switch (node.action()) {
                 case PAUSE -> build.alter(settings -> settings.withPaused(true), session.cancellation());
                 case RESUME -> build.alter(settings -> settings.withPaused(false), session.cancellation());
-                case CANCEL -> OnlineBuilds.cancelOrThrow(build, "ALTER JOB ... CANCEL", session);
+                case CANCEL -> OnlineJobs.cancelOrThrow(build, "ALTER JOB ... CANCEL", session);
                 case SET -> build.alter(change, session.cancellation());
             }
         });
     }
 
-    public static CommandPlan alterTable(AlterTable node) {
-        for (AlterTableAction action : node.actions()) {
-            if (action instanceof AlterTableAction.AddConstraint add && node.online() != null) {
-                if (node.actions().size() > 1) {
-                    throw StatementErrors.unsupported("combining ONLINE with other actions", node.online());
-                }
-                return AddConstraintOnlinePlan.of(node, add, node.online());
-            }
-        }
-        return Command.of(session -> {
-            Job build = droppedConstraintBuild(node, session);
-            if (build == null || !cancel(build, "DROP CONSTRAINT", session)) {
-                DdlContext.run(session, ddl -> AlterTableExecutor.execute(ddl, node));
-            }
-        });
-    }
-
-    /** If the statement only drops a constraint that is being added online, returns that build. */
-    private static @Nullable Job droppedConstraintBuild(AlterTable node, SessionControl session) {
-        if (node.actions().size() > 1
-                || !(node.actions().get(0) instanceof AlterTableAction.DropConstraint drop)
-                || !(DdlContext.names(session).find(node.table()) instanceof TableDef table)) {
-            return null;
-        }
-        Job build = session.database()
-                .jobs()
-                .find(new ObjectName(table.name().schema(), drop.name().text()));
-        return build != null
-                        && build.tableId() == table.id()
-                        && (build.kind() == JobKind.UNIQUE_CONSTRAINT || build.kind() == JobKind.FOREIGN_KEY)
-                ? build
-                : null;
-    }
 }

@@ -23,42 +23,31 @@ import org.tarndb.txn.job.JobSettings;
  * <p>Without ONLINE, the rebuild runs inside the session's transaction and blocks writes to the table. With ONLINE, the
  * replacements are built concurrently in the background while the old indexes remain in use.
  */
-public final class ReindexPlan implements CommandPlan {
+public final class ReindexPlan extends DdlCommand {
     /** The indexes to rebuild and their table. */
     private record Target(TableDef table, List<IndexDef> indexes) {}
 
     private final Reindex node;
-    private final @Nullable OnlineClause online;
-    private final JobSettings settings;
 
-    private ReindexPlan(Reindex node, JobSettings settings) {
+    public ReindexPlan(Reindex node) {
+        super(node.online());
         this.node = node;
-        this.online = node.online();
-        this.settings = settings;
-    }
-
-    /** Creates the plan and validates the build options. */
-    public static ReindexPlan of(Reindex node) {
-        OnlineClause online = node.online();
-        JobSettings settings = online == null ? JobSettings.DEFAULT : IndexOptions.ofNewIndex(online.options(), true);
-        return new ReindexPlan(node, settings);
     }
 
     @Override
-    public @Nullable Rows run(SessionControl session) {
-        if (online == null) {
-            DdlContext.run(session, ddl -> {
-                Target target = target(ddl.names());
-                target.indexes.forEach(index -> ddl.schema().indexes().reindex(target.table, index.name()));
-            });
-            return null;
-        }
-        OnlineBuilds.requireNoTransaction(session, "REINDEX ... ONLINE");
-        List<Job> builds = start(session);
-        if (!online.nowait()) {
-            await(builds, session);
-        }
-        return null;
+    String name() {
+        return "REINDEX";
+    }
+
+    @Override
+    Form form(SessionControl session) {
+        return node.online() != null ? Form.BUILD : super.form(session);
+    }
+
+    @Override
+    void apply(DdlContext ddl) {
+        Target target = target(ddl.names());
+        target.indexes.forEach(index -> ddl.schema().indexes().reindex(target.table, index.name()));
     }
 
     /** Resolves the indexes to rebuild. REINDEX TABLE skips indexes that are still being built. */
@@ -72,11 +61,12 @@ public final class ReindexPlan implements CommandPlan {
         return new Target(Objects.requireNonNull(names.catalog().table(index.tableId())), List.of(index));
     }
 
-    private List<Job> start(SessionControl session) {
+    @Override
+    List<Job> start(SessionControl session) {
         List<Job> builds = new ArrayList<>();
         try {
             for (IndexDef index : target(DdlContext.names(session)).indexes) {
-                builds.add(OnlineBuilds.startWithRetry(session, () -> start(session, index)));
+                builds.add(OnlineJobs.startWithRetry(session, () -> start(session, index)));
             }
         } catch (RuntimeException | Error e) {
             builds.forEach(build -> build.cancel("could not start rebuilding another index of the table"));
@@ -94,39 +84,4 @@ public final class ReindexPlan implements CommandPlan {
         return session.database().jobs().startReindex(table, index, settings.toOptions(), session.cancellation());
     }
 
-    /**
-     * Waits for every build, even if some fail. Canceling the statement or reaching its timeout cancels all of them.
-     */
-    private void await(List<Job> builds, SessionControl session) {
-        List<TarnException> failures = new ArrayList<>();
-        for (Job build : builds) {
-            try {
-                OnlineBuilds.await(build, "REINDEX " + node.target() + " " + node.name(), session);
-            } catch (TarnException e) {
-                if (!build.isEnded() || OnlineBuilds.isStatementCanceled(e)) {
-                    if (OnlineBuilds.isStatementCanceled(e)) {
-                        builds.forEach(other -> other.cancel("REINDEX was aborted: " + e.primaryMessage()));
-                    }
-                    throw e;
-                }
-                failures.add(e);
-            }
-        }
-        if (failures.size() == 1) {
-            throw failures.get(0);
-        }
-        if (!failures.isEmpty()) {
-            throw combine(failures);
-        }
-    }
-
-    private static TarnException combine(List<TarnException> failures) {
-        TarnException first = failures.get(0);
-        TarnException combined = new TarnException(
-                        first.code(), "could not rebuild " + failures.size() + " indexes", first)
-                .withDetail(String.join(
-                        "\n", failures.stream().map(TarnException::getMessage).toList()));
-        failures.subList(1, failures.size()).forEach(combined::addSuppressed);
-        return combined;
-    }
 }

@@ -54,7 +54,7 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
     /** Plans RENAME VALUE. {@code planners} creates query planners for the catalog at execution time. */
     public static CommandPlan planRename(
             RenameEnumValue node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
-        return DdlPlanner.command(ddl -> renameValue(ddl, node, planners));
+        return DdlCommand.of(ddl -> renameValue(ddl, node, planners));
     }
 
     /** Renames a label in the type and in all stored SQL. The SQL is bound to find out which literals are labels. */

@@ -1,5 +1,12 @@
 package org.tarndb.planner.exec.statement;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.txn.Transaction;
+import java.util.Set;
+import org.tarndb.txn.schema.OnlineDdl;
+import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
 import java.util.function.Consumer;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.storage.catalog.Authorizer;
@@ -33,9 +40,29 @@ public interface SessionControl {
 
     /**
      * Runs {@code body} in the session's transaction, or in a new one in auto-commit mode. The body runs again if the
-     * statement is restarted.
+     * statement is restarted. The transaction first takes any locks that it has deferred.
      */
     void write(Consumer<StatementScope> body);
+
+    /** Runs DDL like {@link #write}, through {@link Transaction#executeProvisional}. */
+    void writeProvisionally(JobSettings settings, Consumer<StatementScope> ddl);
+
+    /** Runs DDL in its own transaction, through {@link Transaction#startJob}. No transaction may be open. */
+    @Nullable
+    Job startJob(JobSettings settings, Consumer<StatementScope> ddl);
+
+    /**
+     * Returns what DDL would do.
+     *
+     * @param plansJobs whether to find out if jobs can read the rows
+     * @param alone whether to use a transaction of its own, as {@link #startJob} does
+     */
+    DdlPlan explain(boolean plansJobs, boolean alone, Consumer<StatementScope> ddl);
+
+    OnlineDdl onlineDdl();
+
+    /** Returns the IDs of the committed tables whose writers wait for the open transaction. */
+    Set<Long> blockedTableIds();
 
     /** Returns whether a transaction is open. */
     boolean inTransaction();

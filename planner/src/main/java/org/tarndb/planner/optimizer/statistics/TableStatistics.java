@@ -66,7 +66,7 @@ public final class TableStatistics {
                 return version.table(table);
             }
         }
-        return current.table(table);
+        return current.statistics(table);
     }
 
     public double rows(TableDef table) {

@@ -1,5 +1,12 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.ObjectAddress;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+import java.util.function.Predicate;
+import org.tarndb.txn.job.Jobs;
+import org.tarndb.planner.analyzer.NameResolver;
+import java.util.List;
+import java.util.ArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +22,10 @@ import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobPhase;
 
-/** Helpers for statements that start, wait for or cancel online index builds. */
-final class OnlineBuilds {
+/** Helpers for statements that start, wait for or cancel jobs. */
+final class OnlineJobs {
 
-    private OnlineBuilds() {}
+    private OnlineJobs() {}
 
     /**
      * Checks that the session may run an online build. A build commits on its own, so it cannot be part of a
@@ -28,51 +35,41 @@ final class OnlineBuilds {
      */
     static void requireNoTransaction(SessionControl session, String statement) {
         session.requireWritable(statement);
+        requireNoBlock(session, statement);
+    }
+
+    static void requireNoBlock(SessionControl session, String statement) {
         if (session.inTransaction()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, statement + " cannot run inside a transaction block")
-                    .withHint("Commit or roll back the transaction first.");
+                    .withHint("Commit or roll back the transaction first, or use online_ddl = prefer instead of ONLINE.");
         }
     }
 
     /**
-     * Returns the running build of an index or a foreign key.
+     * Returns the running job with a name, which the current user must be allowed to control.
      *
-     * @throws TarnException UNDEFINED_OBJECT if the object does not exist; OBJECT_NOT_IN_STATE if it is not being built
+     * @throws TarnException OBJECT_NOT_IN_STATE if the name denotes an object without a job, or else UNDEFINED_OBJECT
      */
-    static Job require(SessionControl session, QualifiedName nameNode) {
-        ObjectName name = DdlContext.names(session).resolveIndex(nameNode);
-        Job build = session.database().jobs().find(name);
-        if (build != null) {
-            return build;
+    static Job require(SessionControl session, QualifiedName name) {
+        NameResolver names = DdlContext.names(session);
+        Jobs jobs = session.database().jobs();
+        Predicate<ObjectName> exists = candidate -> names.catalog().isNameInUse(candidate)
+                || names.catalog().tableOfConstraint(candidate) != null;
+        ObjectName resolved = names.resolve(name, exists.or(candidate -> jobs.find(candidate) != null));
+        Job job = jobs.find(resolved);
+        if (job == null) {
+            throw exists.test(resolved)
+                    ? errorAt(name, ErrorCode.OBJECT_NOT_IN_STATE, "job \"" + resolved + "\" is not running")
+                    : errorAt(name, ErrorCode.UNDEFINED_OBJECT, "job \"" + name + "\" does not exist")
+                            .withHint("The view information_schema.tarn_jobs lists the jobs.");
         }
-        String description = describe(session.view().catalog(), name);
-        throw description == null
-                ? DdlContext.names(session).undefinedIndex(nameNode)
-                : new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, description + " is not being built");
+        session.authorizer().requireOwner(ObjectAddress.table(job.tableId()));
+        return job;
     }
 
-    /** Describes the named index or constraint for an error message. Returns null if it does not exist. */
-    private static @Nullable String describe(Catalog catalog, ObjectName name) {
-        TableDef constrained = catalog.tableOfConstraint(name);
-        boolean isForeignKey = constrained != null
-                && constrained.foreignKeys().stream().anyMatch(key -> key.name().equals(name.name()));
-        if (isForeignKey) {
-            return "foreign key \"" + name + "\"";
-        }
-        IndexDef index = catalog.index(name);
-        return index == null ? null : (index.constraint() ? "constraint " : "index ") + "\"" + name + "\"";
-    }
-
-    /**
-     * Registers an index and starts its build, retrying if the table is altered concurrently.
-     *
-     * @param spec creates the index specification from the current table definition
-     */
-    static Job start(SessionControl session, Supplier<TableDef> table, Function<TableDef, IndexSpec> spec) {
-        return startWithRetry(session, () -> {
-            TableDef current = table.get();
-            return session.database().jobs().start(current, spec.apply(current), session.cancellation());
-        });
+    /** Cancels the build of a dropped object at once if the statement commits itself, and returns whether it has. */
+    static boolean cancelDropped(@Nullable Job build, String statement, SessionControl session) {
+        return build != null && session.autoCommits() && cancel(build, statement, session);
     }
 
     /** Starts a build, retrying while it fails because of a concurrent schema change. */
@@ -97,7 +94,7 @@ final class OnlineBuilds {
      *
      * @throws TarnException OUTCOME_UNKNOWN unless the build is known to have left nothing behind
      */
-    static void await(Job build, String statement, SessionControl session) {
+    private static void await(Job build, String statement, SessionControl session) {
         try {
             build.await(session.cancellation(), session.jobListener()::onProgress);
         } catch (TarnException e) {
@@ -112,8 +109,44 @@ final class OnlineBuilds {
         }
     }
 
+    /**
+     * Waits for every job, even if some fail. Canceling the statement or reaching its timeout cancels all of them.
+     */
+    static void await(List<Job> builds, String statement, SessionControl session) {
+        List<TarnException> failures = new ArrayList<>();
+        for (Job build : builds) {
+            try {
+                await(build, statement, session);
+            } catch (TarnException e) {
+                if (!build.isEnded() || isStatementCanceled(e)) {
+                    if (isStatementCanceled(e)) {
+                        builds.forEach(other -> other.cancel(statement + " was aborted: " + e.primaryMessage()));
+                    }
+                    throw e;
+                }
+                failures.add(e);
+            }
+        }
+        if (failures.size() == 1) {
+            throw failures.get(0);
+        }
+        if (!failures.isEmpty()) {
+            throw combine(failures);
+        }
+    }
+
+    private static TarnException combine(List<TarnException> failures) {
+        TarnException first = failures.get(0);
+        TarnException combined = new TarnException(
+                        first.code(), "could not rebuild " + failures.size() + " indexes", first)
+                .withDetail(String.join(
+                        "\n", failures.stream().map(TarnException::getMessage).toList()));
+        failures.subList(1, failures.size()).forEach(combined::addSuppressed);
+        return combined;
+    }
+
     /** Returns whether an error, or the cause of an unknown outcome, is a cancel request or a timeout. */
-    static boolean isStatementCanceled(TarnException error) {
+    private static boolean isStatementCanceled(TarnException error) {
         ErrorCode code = error.code() == ErrorCode.OUTCOME_UNKNOWN && error.getCause() instanceof TarnException cause
                 ? cause.code()
                 : error.code();
@@ -125,7 +158,7 @@ final class OnlineBuilds {
      *
      * @return whether the index is absent from the confirmed catalog; false if, for example, the build completed first
      */
-    static boolean cancel(Job build, String statement, SessionControl session) {
+    private static boolean cancel(Job build, String statement, SessionControl session) {
         session.requireWritable(statement);
         build.cancel(statement);
         try {
@@ -150,16 +183,16 @@ final class OnlineBuilds {
         if (build.status().phase() == JobPhase.DONE) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    "build of " + build.describe() + " completed before it could be canceled");
+                    "job for " + build.describe() + " completed before it could be canceled");
         }
         if (!removed) {
             TarnException cause = session.database().writeError();
             throw new TarnException(
                             cause == null ? ErrorCode.DATABASE_CLOSED : cause.code(),
-                            "could not cancel build of " + build.describe() + ": "
+                            "could not cancel job for " + build.describe() + ": "
                                     + (cause == null ? "database is closed" : cause.primaryMessage()),
                             cause)
-                    .withDetail("The build has stopped but may resume when the database is reopened.");
+                    .withDetail("The job has stopped but may resume when the database is reopened.");
         }
     }
 }

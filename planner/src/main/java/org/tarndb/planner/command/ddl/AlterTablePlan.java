@@ -1,0 +1,96 @@
+package org.tarndb.planner.command.ddl;
+
+import org.tarndb.planner.analyzer.NameResolver;
+import java.util.Objects;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.AlterTable;
+import org.tarndb.parser.ast.statement.AlterTableAction;
+import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobKind;
+import org.tarndb.txn.job.Jobs;
+
+/** The plan for ALTER TABLE. */
+public final class AlterTablePlan extends DdlCommand {
+    private final AlterTable node;
+
+    public AlterTablePlan(AlterTable node) {
+        super(node.online());
+        this.node = node;
+    }
+
+    @Override
+    void apply(DdlContext ddl) {
+        AlterTableExecutor.execute(ddl, node);
+    }
+
+    @Override
+    String name() {
+        return "ALTER TABLE";
+    }
+
+    /** Returns the constraint if the statement only adds a unique or foreign key ONLINE, which needs no cut-over. */
+    private @Nullable TableConstraint builtKey() {
+        return node.online() != null
+                        && node.actions().size() == 1
+                        && node.actions().get(0) instanceof AlterTableAction.AddConstraint add
+                        && !add.notValid()
+                        && (add.constraint() instanceof TableConstraint.Unique
+                                || add.constraint() instanceof TableConstraint.ForeignKey)
+                ? add.constraint()
+                : null;
+    }
+
+    @Override
+    Form form(SessionControl session) {
+        return builtKey() != null ? Form.BUILD : super.form(session);
+    }
+
+    @Override
+    List<Job> start(SessionControl session) {
+        return builtKey() == null || DdlContext.names(session).find(node.table()) == null
+                ? super.start(session)
+                : List.of(OnlineJobs.startWithRetry(session, () -> startBuild(session)));
+    }
+
+    private Job startBuild(SessionControl session) {
+        NameResolver names = DdlContext.names(session);
+        TableDef table = names.requireTable(node.table());
+        ConstraintSpecs specs = new ConstraintSpecs(table, names.catalog());
+        Jobs jobs = session.database().jobs();
+        return builtKey() instanceof TableConstraint.Unique unique
+                ? jobs.start(table, specs.unique(unique).withOptions(settings.toOptions()), session.cancellation())
+                : jobs.startForeignKey(
+                        table,
+                        specs.foreignKey((TableConstraint.ForeignKey) Objects.requireNonNull(builtKey()), names),
+                        settings.toOptions(),
+                        session.cancellation());
+    }
+
+    @Override
+    public @Nullable Rows run(SessionControl session) {
+        return OnlineJobs.cancelDropped(droppedBuild(session), "DROP CONSTRAINT", session) ? null : super.run(session);
+    }
+
+    /** If the statement only drops a constraint that is being added online, returns that build. */
+    private @Nullable Job droppedBuild(SessionControl session) {
+        if (node.actions().size() > 1
+                || !(node.actions().get(0) instanceof AlterTableAction.DropConstraint drop)
+                || !(DdlContext.names(session).find(node.table()) instanceof TableDef table)) {
+            return null;
+        }
+        Job build = session.database()
+                .jobs()
+                .find(new ObjectName(table.name().schema(), drop.name().text()));
+        return build != null
+                        && build.tableId() == table.id()
+                        && (build.kind() == JobKind.UNIQUE_CONSTRAINT || build.kind() == JobKind.FOREIGN_KEY)
+                ? build
+                : null;
+    }
+}

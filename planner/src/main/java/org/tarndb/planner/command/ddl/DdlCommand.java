@@ -1,0 +1,167 @@
+package org.tarndb.planner.command.ddl;
+
+import org.tarndb.storage.catalog.ObjectAddress;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.OnlineClause;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.schema.OnlineDdl;
+
+/**
+ * The plan for a statement that changes the catalog. Every form of the statement runs the same {@link #apply}: the
+ * blocking form, {@code ONLINE}, {@code online_ddl} and EXPLAIN. In all but the first, the transaction only records the
+ * passes over rows, and decides whether a job can make them.
+ */
+public abstract class DdlCommand implements CommandPlan {
+    /** The ways in which a statement can run. */
+    enum Form {
+        /** Takes its locks, and then reads any rows itself. */
+        DIRECT,
+        /** Leaves the rows to provisional jobs, and its locks to the transaction's cut-over. */
+        PROVISIONAL,
+        /** Starts a job that cuts over by itself. */
+        JOB,
+        /** Starts index or foreign key builds, which need no lock at all. */
+        BUILD
+    }
+
+    private final @Nullable OnlineClause online;
+    final JobSettings settings;
+
+    DdlCommand(@Nullable OnlineClause online, JobSettings settings) {
+        this.online = online;
+        this.settings = settings;
+    }
+
+    DdlCommand(@Nullable OnlineClause online) {
+        this(online, online == null ? JobSettings.DEFAULT : IndexOptions.ofNewIndex(online.options(), true));
+    }
+
+    /** Creates the plan for a statement that has no ONLINE form. */
+    public static DdlCommand of(Consumer<DdlContext> body) {
+        return new DdlCommand(null) {
+            @Override
+            void apply(DdlContext ddl) {
+                body.accept(ddl);
+            }
+        };
+    }
+
+    /** Changes the catalog. May run again after a restart. */
+    abstract void apply(DdlContext ddl);
+
+    /** Returns the statement's name for messages about its ONLINE form. */
+    String name() {
+        return "DDL";
+    }
+
+    Form form(SessionControl session) {
+        return online != null ? Form.JOB : session.onlineDdl() == OnlineDdl.OFF ? Form.DIRECT : Form.PROVISIONAL;
+    }
+
+    /** Starts the jobs of the ONLINE form, if it needs any. */
+    List<Job> start(SessionControl session) {
+        try {
+            return Stream.ofNullable(session.startJob(settings, body(session))).toList();
+        } catch (BlockingRequiredException e) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "this change cannot run ONLINE")
+                    .withDetail(e.reason())
+                    .withHint("Omit ONLINE, which blocks the table's writers until the change is complete.");
+        }
+    }
+
+    private Consumer<StatementScope> body(SessionControl session) {
+        return scope -> apply(new DdlContext(session, scope));
+    }
+
+    @Override
+    public @Nullable Rows run(SessionControl session) {
+        if (online != null) {
+            OnlineJobs.requireNoTransaction(session, name() + " ... ONLINE");
+            List<Job> jobs = start(session);
+            if (!online.nowait()) {
+                OnlineJobs.await(jobs, name(), session);
+            }
+        } else if (form(session) == Form.DIRECT || !runProvisionally(session)) {
+            session.write(body(session));
+        }
+        return null;
+    }
+
+    /** Returns false if the statement has to block writers, and may. */
+    private boolean runProvisionally(SessionControl session) {
+        boolean required = session.onlineDdl() == OnlineDdl.REQUIRE;
+        String reason = required && !session.blockedTableIds().isEmpty()
+                ? blockingReason(session, dryRun(session))
+                : null;
+        if (reason == null) {
+            try {
+                session.writeProvisionally(settings, body(session));
+                return true;
+            } catch (BlockingRequiredException e) {
+                reason = e.reason();
+            }
+        }
+        if (required) {
+            throw wouldBlock(reason);
+        }
+        session.context().session().services().notice("this statement blocks writers while it reads rows");
+        return false;
+    }
+
+    /** Creates the error for a statement that {@code online_ddl = require} rejects. */
+    public static TarnException wouldBlock(String reason) {
+        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "statement would block writers while it reads rows")
+                .withDetail(reason)
+                .withHint("Change or split the migration, or accept the wait with SET LOCAL online_ddl = prefer.");
+    }
+
+    private DdlPlan dryRun(SessionControl session) {
+        Form form = form(session);
+        return session.explain(form == Form.PROVISIONAL || form == Form.JOB, online != null, body(session));
+    }
+
+    /** Returns why writers would wait while the statement reads rows, or null if they would not. */
+    private @Nullable String blockingReason(SessionControl session, DdlPlan plan) {
+        Form form = form(session);
+        if (form == Form.BUILD) {
+            return null;
+        }
+        if (form != Form.DIRECT && plan.blockingReason() != null) {
+            return plan.blockingReason();
+        }
+        if (plan.work().isEmpty()) {
+            return null;
+        }
+        Set<Long> blocked = session.blockedTableIds();
+        if (!blocked.isEmpty()) {
+            return "The transaction blocks the writers of "
+                    + session.database().confirmedVersion().catalog().containerOf(ObjectAddress.table(blocked.iterator().next())).describe() + ".";
+        }
+        return form == Form.DIRECT && plan.locks().values().stream().anyMatch(LockMode::excludesWriters)
+                ? "The setting online_ddl is off."
+                : null;
+    }
+
+    /** Returns the lines of EXPLAIN output that follow the command's name. */
+    public List<String> explain(SessionControl session, boolean estimates) {
+        if (online != null) {
+            OnlineJobs.requireNoBlock(session, name() + " ... ONLINE");
+        }
+        DdlPlan plan = dryRun(session);
+        return new DdlExplainer(session, plan, form(session), blockingReason(session, plan), estimates).lines();
+    }
+}

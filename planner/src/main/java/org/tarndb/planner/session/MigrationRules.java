@@ -1,0 +1,102 @@
+package org.tarndb.planner.session;
+
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.command.ddl.DdlCommand;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.scan.AsOf;
+import org.tarndb.planner.exec.scan.IndexOnlyScan;
+import org.tarndb.planner.exec.scan.IndexScan;
+import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.sort.Limit;
+import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.Transaction;
+import org.tarndb.txn.view.ReadView;
+
+/** The rules of {@code online_ddl} for a query or a row change in a transaction that has changed the schema. */
+final class MigrationRules {
+    /** The size up to which other tables may be scanned. Migration tools scan their history before they commit. */
+    private static final int SMALL_TABLE_ROWS = 10_000;
+
+    private final ReadView view;
+    private final Set<Long> blockedIds;
+
+    private MigrationRules(ReadView view, Set<Long> blockedIds) {
+        this.view = view;
+        this.blockedIds = blockedIds;
+    }
+
+    /**
+     * Cuts over if the statement uses an object whose lock has been deferred. Other statements leave writers running.
+     *
+     * @param rejectsScans whether to throw if the statement would scan a table while writers wait
+     */
+    static void apply(SessionTransaction session, PlannedStatement planned, boolean rejectsScans, Cancellation cancellation) {
+        Transaction transaction = session.current();
+        Set<Long> deferred = transaction.deferredObjectIds();
+        boolean cutsOver = !Collections.disjoint(deferred, usedIds(planned))
+                || ((planned.plan().hasEffects() || planned.executable() instanceof EagerQueryPlan) && deferred.stream().anyMatch(id -> planned.catalog().object(id) instanceof SequenceDef));
+        if (rejectsScans) {
+            Set<Long> blocked = new HashSet<>(session.blockedTableIds());
+            if (cutsOver) {
+                deferred.stream().filter(id -> planned.catalog().table(id) != null).forEach(blocked::add);
+            }
+            if (!blocked.isEmpty()) {
+                new MigrationRules(transaction.view(), blocked).rejectScans(planned.plan().operators(), false);
+            }
+        }
+        if (cutsOver) {
+            transaction.cutOver(cancellation);
+        }
+    }
+
+    private static Set<Long> usedIds(PlannedStatement planned) {
+        Set<Long> written = new HashSet<>();
+        Set<Long> used = new HashSet<>();
+        planned.sources().forEach(source -> used.add(source.id()));
+        planned.targets().forEach(target -> addWritten(planned.catalog(), target, written, used));
+        used.addAll(written);
+        return used;
+    }
+
+    /** Adds a table, and those that its foreign key checks and referential actions can reach. */
+    private static void addWritten(Catalog catalog, TableDef table, Set<Long> written, Set<Long> read) {
+        if (written.add(table.id())) {
+            table.foreignKeys().forEach(key -> read.add(key.referencedTableId()));
+            catalog.referencesTo(table.id()).forEach(reference -> addWritten(catalog, reference.table(), written, read));
+        }
+    }
+
+    /** @param limited whether a LIMIT stops reading the node's rows early */
+    private void rejectScans(@Nullable Plan node, boolean limited) {
+        if (node instanceof TableScan scan) {
+            rejectScan(scan, scan.table(), scan.bounds(), limited && scan.filter() == null);
+        } else if (node instanceof IndexScan scan) {
+            rejectScan(scan, scan.table(), scan.bounds(), limited && scan.filter() == null);
+        } else if (node instanceof IndexOnlyScan scan) {
+            rejectScan(scan, scan.table(), scan.bounds(), limited && scan.filter() == null);
+        } else if (node != null && !(node instanceof AsOf)) {
+            boolean stops = node instanceof Limit limit ? limit.fetch() != null : limited && node instanceof Project;
+            node.inputs().forEach(input -> rejectScans(input, stops));
+        }
+    }
+
+    private void rejectScan(Plan scan, TableDef table, KeyBounds bounds, boolean limited) {
+        boolean isLong = bounds.isAll()
+                ? blockedIds.contains(table.id()) || view.statistics(table).estimate() > SMALL_TABLE_ROWS
+                : scan.estimatedRows() > SMALL_TABLE_ROWS;
+        if (isLong && !limited) {
+            throw DdlCommand.wouldBlock(
+                    "It scans " + table.describe() + " after a schema change in the same transaction.");
+        }
+    }
+}
