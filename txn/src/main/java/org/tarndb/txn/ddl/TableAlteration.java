@@ -1,5 +1,6 @@
 package org.tarndb.txn.ddl;
 
+import org.tarndb.storage.catalog.DomainDef;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
@@ -75,10 +76,15 @@ public sealed interface TableAlteration {
      * A function from an encoded row to a value of the type, in internal form.
      *
      * @param sql the expression, from which a job compiles the function again, or null if it is volatile
+     * @param domain the new domain of the column, which the function and the job check
      */
-    record Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql) {
+    record Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql, DomainDef.@Nullable Use domain) {
         public Using(SqlType type, Function<byte[], @Nullable Object> value) {
             this(type, value, null);
+        }
+
+        public Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql) {
+            this(type, value, sql, null);
         }
     }
 

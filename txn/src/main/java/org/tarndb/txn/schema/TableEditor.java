@@ -157,7 +157,7 @@ final class TableEditor {
             return;
         }
         List<ColumnDef> columns = new ArrayList<>(table.columns());
-        columns.set(ordinal, column);
+        columns.set(ordinal, changed.using() == null ? column : column.withDomain(changed.using().domain()));
         boolean deferred = schema.defers(table, Kind.REWRITE, column.name());
         TableRewriter rows = deferred ? null : allRows(table);
         Catalog original = statement.catalog();

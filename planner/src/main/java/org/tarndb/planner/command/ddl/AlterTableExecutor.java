@@ -7,11 +7,13 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.constraint.ColumnConversion;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +62,11 @@ final class AlterTableExecutor {
     private final TableDef table;
     private final ColumnDefinitions columns;
 
-    private AlterTableExecutor(DdlContext ddl, TableDef table) {
+    /** The statement's remaining actions. The foreign keys of a new column are appended. */
+    private final Queue<AlterTableAction> pending;
+
+    private AlterTableExecutor(DdlContext ddl, TableDef table, Queue<AlterTableAction> pending) {
+        this.pending = pending;
         this.ddl = ddl;
         this.table = table;
         this.columns = new ColumnDefinitions(ddl, table.name());
@@ -77,14 +83,15 @@ final class AlterTableExecutor {
             return;
         }
         rejectChainedConversions(node);
-        for (AlterTableAction action : node.actions().stream()
+        Queue<AlterTableAction> pending = new ArrayDeque<>(node.actions().stream()
                 .sorted(Comparator.comparingInt(AlterTableExecutor::pass))
-                .toList()) {
+                .toList());
+        for (AlterTableAction action; (action = pending.poll()) != null; ) {
             SchemaObject current = Objects.requireNonNull(ddl.catalog().object(target.id()));
             if (action instanceof AlterTableAction.RenameColumn rename) {
                 renameColumn(ddl, current, rename);
             } else if (current instanceof TableDef table) {
-                new AlterTableExecutor(ddl, table).run(action);
+                new AlterTableExecutor(ddl, table, pending).run(action);
             } else {
                 throw errorAt(
                         action,
@@ -207,6 +214,34 @@ final class AlterTableExecutor {
                     conversion.isReproducible()
                             ? ddl.store(source, table.name(), current, names).text()
                             : null);
+        if (value != null) {
+            CompiledRowExpression compiled = new BoundRowExpression(
+                            value,
+                            IntStream.range(0, current.columns().size()).boxed().toList())
+                    .compile();
+            using = new TableAlteration.Using(value.type(), row -> compiled.evaluate(current.layout(), row, context));
+        }
+        int ordinal = current.ordinalOf(column.name());
+        if (column.domain() != null
+                && column.domain().hasConstraints()
+                && (value != null
+                        || !column.domain()
+                                .equals(current.columns().get(ordinal).domain()))) {
+            TableAlteration.Using source = using != null
+                    ? using
+                    : new TableAlteration.Using(
+                            current.columns().get(ordinal).type(),
+                            row -> current.layout().get(row, ordinal));
+            RowExpr check = domainCheck(column);
+            using = new TableAlteration.Using(column.type(), row -> {
+                Object converted = Casts.assign(
+                        source.value().apply(row),
+                        source.type(),
+                        column.type(),
+                        table.name() + "." + column.name(),
+                        context.session().zone());
+                return check.evaluate(unused -> converted, context);
+            });
         }
         ColumnDef before = current.columns().get(current.ordinalOf(column.name()));
         alter(new TableAlteration.ChangeType(
@@ -217,8 +252,24 @@ final class AlterTableExecutor {
                 sql -> ExplicitCasts.keepsResult(sql, before, column.type())));
     }
 
-    private RowExpr domainCheck(ColumnDef column) {
-        return new ColumnValue(0, DomainBinder.checkColumn(column, 0, ddl.newBindContext())).value();
+    /** Adds a column without a rewrite. Returns false if its domain rejects the value, which only a row may report. */
+    private boolean addWithConstant(ColumnDef column, Expr value) {
+        StatementContext context = ddl.session().context();
+        Object missing = Casts.assign(
+                ExprCompiler.compile(value).value(context),
+                value.type(),
+                column.type(),
+                table.name() + "." + column.name(),
+                context.session().zone());
+        try {
+            if (column.domain() != null) {
+                new RowExpr(DomainBinder.checkColumn(column, 0, ddl.newBindContext())).evaluate(unused -> missing, context);
+            }
+        } catch (TarnException e) {
+            return false;
+        }
+        alter(new TableAlteration.AddColumn(column, missing));
+        return true;
     }
 
     private void addColumn(AlterTableAction.AddColumn add) {
@@ -233,31 +284,21 @@ final class AlterTableExecutor {
                     column, node.generatedAs(), TableAlterations.withColumn(table, column, null));
         }
         Expr value = columns.bind(defaultOf(column), column.isGenerated() ? table : null, column, "DEFAULT expressions");
-        if (column.isGenerated() || Exprs.isVolatile(value)) {
+        if (column.isGenerated() || Exprs.isVolatile(value) || !addWithConstant(column, value)) {
             alter(new TableAlteration.AddColumn(column.withNullable(true), null));
             convert(column, defaultOf(column));
             change(column);
-        } else {
-            StatementContext context = ddl.session().context();
-            Object missing = Casts.assign(
-                    ExprCompiler.compile(value).value(context),
-                    value.type(),
-                    column.type(),
-                    table.name() + "." + column.name(),
-                    context.session().zone());
-            try {
-                if (column.domain() != null) {
-                    domainCheck(column).evaluate(unused -> missing, context);
-                }
-            } catch (TarnException e) { // The value matters only if a row receives it.
-                ddl.schema().constraints().checkRows(table, (key, row) -> {
-                    throw e;
-                });
-            }
-            alter(new TableAlteration.AddColumn(column, missing));
         }
         ddl.renames().updateViews(table);
-        addConstraints(node.constraints(), false);
+        List<TableConstraint> keys = node.constraints().stream()
+                .filter(TableConstraint.ForeignKey.class::isInstance)
+                .toList();
+        addConstraints(
+                node.constraints().stream()
+                        .filter(other -> !keys.contains(other))
+                        .toList(),
+                false);
+        keys.forEach(key -> pending.add(new AlterTableAction.AddConstraint(key, false, key.position())));
     }
 
     private static Expression defaultOf(ColumnDef column) {
