@@ -189,11 +189,14 @@ class RandomDdlTest {
             for (int i = 0; i < 40; i++) {
                 List<String> migration = new ArrayList<>(List.of("BEGIN", "SAVEPOINT s"));
                 for (int count = i < 12 ? 1 : 1 + random.nextInt(6); count > 0; count--) {
-                    migration.add(i < 12 ? TEMPLATES.get(random.nextInt(8)) : switch (random.nextInt(12)) {
-                        case 0 -> random.nextBoolean() ? "SAVEPOINT s" : "ROLLBACK TO s";
-                        case 1, 2, 3, 4, 5 -> TEMPLATES.get(random.nextInt(TEMPLATES.size()));
-                        default -> ROW_TEMPLATES.get(random.nextInt(ROW_TEMPLATES.size()));
-                    });
+                    migration.add(
+                            i < 12
+                                    ? TEMPLATES.get(random.nextInt(8))
+                                    : switch (random.nextInt(12)) {
+                                        case 0 -> random.nextBoolean() ? "SAVEPOINT s" : "ROLLBACK TO s";
+                                        case 1, 2, 3, 4, 5 -> TEMPLATES.get(random.nextInt(TEMPLATES.size()));
+                                        default -> ROW_TEMPLATES.get(random.nextInt(ROW_TEMPLATES.size()));
+                                    });
                 }
                 migration.add(random.nextInt(8) == 0 ? "ROLLBACK" : "COMMIT");
                 for (String template : migration) {

@@ -3,8 +3,6 @@ package org.tarndb.jdbc;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.regex.Pattern;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,10 +16,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
@@ -83,7 +83,10 @@ public class SqlScriptTest {
     void returnsExpectedResultsWithOnlineDdl(String name) throws Exception {
         assumeFalse(ExternalPrograms.ENABLED);
         String engine = name.length() % 2 == 0 ? "memory" : "lsm";
-        run(SCRIPTS.resolve(name), () -> DriverManager.getConnection("jdbc:tarn:" + directory + ";sync=off;online_ddl=prefer;default_engine=" + engine));
+        run(
+                SCRIPTS.resolve(name),
+                () -> DriverManager.getConnection(
+                        "jdbc:tarn:" + directory + ";sync=off;online_ddl=prefer;default_engine=" + engine));
     }
 
     static List<String> scriptsWithDdl() throws IOException {
@@ -97,12 +100,14 @@ public class SqlScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"memory, require", "lsm;memtable_size=200B, require", "memory, ONLINE", "lsm;memtable_size=200B, ONLINE"})
+    @CsvSource({"memory, require", "lsm;memtable_size=200B, require", "memory, ONLINE", "lsm;memtable_size=200B, ONLINE"
+    })
     void changesSchemaWithoutBlocking(String engine, String form) throws Exception {
         assumeFalse(ExternalPrograms.ENABLED);
         String text = Files.readString(SCRIPTS.resolve("schema-changes.sql"));
         if (form.equals("ONLINE")) {
-            text = Pattern.compile("(?ms)^BEGIN;.*?^(?:COMMIT|ROLLBACK);|^((?:ALTER TABLE|CREATE (?:UNIQUE )?INDEX)[^;]*);")
+            text = Pattern.compile(
+                            "(?ms)^BEGIN;.*?^(?:COMMIT|ROLLBACK);|^((?:ALTER TABLE|CREATE (?:UNIQUE )?INDEX)[^;]*);")
                     .matcher(text)
                     .replaceAll(match -> match.group(1) == null ? "$0" : "$1 ONLINE;");
         }

@@ -1,20 +1,13 @@
 package org.tarndb.txn;
 
-import java.util.stream.Stream;
-import java.util.function.Consumer;
-import java.util.Optional;
-import org.tarndb.txn.ddl.BlockingRequiredException;
-import org.tarndb.txn.ddl.DdlPlan;
-import org.tarndb.txn.job.JobStatus;
-import org.tarndb.txn.job.JobSettings;
-import org.tarndb.txn.job.Job;
-import org.tarndb.txn.job.Jobs;
-import org.tarndb.txn.schema.OnlineChanges;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
@@ -27,9 +20,16 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.LateForeignKeys;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
+import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.Jobs;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.schema.OnlineChanges;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementFrame;
@@ -65,7 +65,8 @@ public final class Transaction {
     /** Created by the first statement that may start a job. */
     private @Nullable OnlineChanges online;
 
-    Transaction(TransactionContext context, Jobs jobs, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
+    Transaction(
+            TransactionContext context, Jobs jobs, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         this.context = context;
         this.jobs = jobs;
         this.state = new TransactionState(context, isolation, readOnly, evaluator);
@@ -243,7 +244,10 @@ public final class Transaction {
      */
     public DdlPlan explain(String description, Cancellation cancellation, boolean plansJobs, StatementBody<?> ddl) {
         register();
-        return run(description, cancellation, scope -> online().explain(scope.statement(), plansJobs, () -> ddl.run(scope)));
+        return run(
+                description,
+                cancellation,
+                scope -> online().explain(scope.statement(), plansJobs, () -> ddl.run(scope)));
     }
 
     /** Returns the IDs of the tables, views, sequences and types whose writers the transaction excludes. */

@@ -2,7 +2,6 @@ package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.txn.Alteration.A;
@@ -10,7 +9,6 @@ import static org.tarndb.txn.Alteration.B;
 import static org.tarndb.txn.Alteration.C;
 import static org.tarndb.txn.Alteration.ID;
 
-import org.tarndb.storage.catalog.SearchPath;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -29,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
@@ -162,7 +161,8 @@ class JobModelTest {
 
         private TestDatabase open() {
             return usesFiles()
-                    ? TestDatabase.onYieldingFiles(seed, files, storage.options(), options, name -> false, Alteration.TABLE)
+                    ? TestDatabase.onYieldingFiles(
+                            seed, files, storage.options(), options, name -> false, Alteration.TABLE)
                     : new TestDatabase(seed, storage.options(), options, Alteration.TABLE);
         }
 
@@ -172,7 +172,8 @@ class JobModelTest {
                 load();
                 List<Call<?>> calls = new ArrayList<>();
                 writers.forEach(writer -> calls.add(db.scheduler.actor("writer").submit(writer::run)));
-                Call<@Nullable TarnException> migration = db.scheduler.actor("migration").submit(this::migrate);
+                Call<@Nullable TarnException> migration =
+                        db.scheduler.actor("migration").submit(this::migrate);
                 calls.add(migration);
                 injectFault();
                 drive(calls);
@@ -189,7 +190,11 @@ class JobModelTest {
                 transaction.execute("CREATE", Cancellation.never(), scope -> {
                     TableDef parent = scope.schema()
                             .createTable(new TableSpec(
-                                    Alteration.PARENT, List.of(Alteration.column("K", false)), List.of(0), "P_PKEY", List.of()));
+                                    Alteration.PARENT,
+                                    List.of(Alteration.column("K", false)),
+                                    List.of(0),
+                                    "P_PKEY",
+                                    List.of()));
                     for (long key = 0; key < Alteration.B_LIMIT; key++) {
                         scope.rows().insert(parent, parent.layout().encode(new Object[] {key}));
                     }
@@ -203,7 +208,8 @@ class JobModelTest {
                 writers.add(new Writer(i));
             }
             for (long id = 0; id < WRITERS * rowsPerWriter; id++) {
-                List<@Nullable Long> values = Arrays.asList(id, 3 * id, id == badId ? badB() : Long.valueOf(1 + id % 40), 4 * id);
+                List<@Nullable Long> values =
+                        Arrays.asList(id, 3 * id, id == badId ? badB() : Long.valueOf(1 + id % 40), 4 * id);
                 writers.get((int) id % WRITERS).commit(Map.of(id, new Row(values, false)), true);
                 rows.add(values.toArray());
             }
@@ -230,7 +236,8 @@ class JobModelTest {
         private void drive(List<Call<?>> calls) {
             DatabaseVersion checked = null;
             for (int turn = 0; !calls.stream().allMatch(Call::isDone); turn++) {
-                assertTrue(turn < MAX_TURNS, () -> "stalled: " + db.database.jobs().statuses());
+                assertTrue(
+                        turn < MAX_TURNS, () -> "stalled: " + db.database.jobs().statuses());
                 boolean ran = db.scheduler.runOne();
                 List<Long> pending = db.journal.pendingCsns();
                 if (!pending.isEmpty() && (!ran || random.nextInt(6) == 0)) {
@@ -351,11 +358,17 @@ class JobModelTest {
 
         private void verifyDefinition(TableDef table, boolean changed) {
             List<Alteration> applied = changed ? changes : List.of();
-            assertEquals(!applied.contains(Alteration.NOT_NULL_B), table.columns().get(B).nullable());
+            assertEquals(
+                    !applied.contains(Alteration.NOT_NULL_B),
+                    table.columns().get(B).nullable());
             assertEquals(List.of(applied.contains(Alteration.NEW_KEY) ? C : A), table.primaryKey());
             assertEquals(applied.contains(Alteration.CHECK_B), table.hasConstraint("T_CHECK"));
-            assertEquals(applied.contains(Alteration.REFERENCE_B) ? 1 : 0, table.foreignKeys().size());
-            assertEquals(applied.contains(Alteration.INDEX_E) ? 3 : 2, table.indexes().size());
+            assertEquals(
+                    applied.contains(Alteration.REFERENCE_B) ? 1 : 0,
+                    table.foreignKeys().size());
+            assertEquals(
+                    applied.contains(Alteration.INDEX_E) ? 3 : 2,
+                    table.indexes().size());
             assertTrue(table.indexes().stream().allMatch(IndexDef::isActive));
         }
 
@@ -397,7 +410,8 @@ class JobModelTest {
             assertEquals(
                     used,
                     files.allFiles().stream()
-                            .filter(file -> file.toString().endsWith(".run") || file.toString().contains("/tmp/"))
+                            .filter(file -> file.toString().endsWith(".run")
+                                    || file.toString().contains("/tmp/"))
                             .count(),
                     () -> files.allFiles().toString());
         }
@@ -533,7 +547,8 @@ class JobModelTest {
             }
 
             private List<@Nullable Long> randomRow(TableDef table, long id) {
-                List<@Nullable Long> row = new ArrayList<>(Collections.nCopies(table.columns().size(), null));
+                List<@Nullable Long> row =
+                        new ArrayList<>(Collections.nCopies(table.columns().size(), null));
                 row.set(ID, id);
                 row.set(A, (long) random.nextInt(30 * rowsPerWriter));
                 row.set(B, random.nextInt(12) == 0 ? badB() : Long.valueOf(1 + random.nextInt(40)));
@@ -581,7 +596,8 @@ class JobModelTest {
         @Override
         public RowCheck checkOf(TableDef table) {
             return (key, row) -> table.checks().forEach(check -> {
-                if (Boolean.FALSE.equals(new TestExpressions().compile(table, check.sql()).evaluate(table.layout(), row))) {
+                if (Boolean.FALSE.equals(
+                        new TestExpressions().compile(table, check.sql()).evaluate(table.layout(), row))) {
                     throw new TarnException(ErrorCode.CHECK_VIOLATION, check.name());
                 }
             });

@@ -26,8 +26,9 @@ final class MigrationScript extends ParserSqlScript {
                     name + " was not run, because an online job cannot share a transaction with other"
                             + " statements (SQLSTATE 25001). Move the ONLINE or CONCURRENTLY statements to a"
                             + " migration of their own. To commit each statement separately instead, create "
-                            + name + ".conf with the line executeInTransaction=false. To keep the migration atomic, remove these"
- + " keywords and set online_ddl=prefer.",
+                            + name
+                            + ".conf with the line executeInTransaction=false. To keep the migration atomic, remove these"
+                            + " keywords and set online_ddl=prefer.",
                     e);
         }
     }

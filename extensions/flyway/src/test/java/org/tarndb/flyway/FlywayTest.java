@@ -5,12 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.flywaydb.core.api.logging.LogCreator;
-import org.flywaydb.core.api.logging.Log;
-import java.lang.reflect.Proxy;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.FutureTask;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,11 +17,15 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Phaser;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.flywaydb.core.api.logging.Log;
+import org.flywaydb.core.api.logging.LogCreator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,7 +134,8 @@ class FlywayTest {
     @Test
     void onlineBuildLogsNoWarnings() throws Exception {
         RecordingLog.WARNINGS.clear();
-        configure(CUSTOMER + "INSERT INTO customer (email) SELECT i FROM generate_series(1, 1000) i",
+        configure(
+                        CUSTOMER + "INSERT INTO customer (email) SELECT i FROM generate_series(1, 1000) i",
                         "CREATE UNIQUE INDEX ON customer (email) ONLINE")
                 .loggers(RecordingLog.class.getName())
                 .load()
@@ -175,13 +176,15 @@ class FlywayTest {
             new Thread(migration).start();
             // The migration reads both tables, and only its commit waits for the open writer.
             int writes = 0;
-            while (!migration.isDone() && execute("SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'") == null) {
+            while (!migration.isDone()
+                    && execute("SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'") == null) {
                 execute("UPDATE orders SET total = '" + (++writes + 1) + "' WHERE id = 1");
             }
             assertEquals(before, execute(catalog));
             writer.execute("INSERT INTO orders VALUES (1002, 1, '1002'); COMMIT");
             assertEquals(1, migration.get());
-            assertEquals((1002 * 1003 / 2 + writes) + ".00", execute("SELECT sum(total) FROM orders WHERE region = 'eu'"));
+            assertEquals(
+                    (1002 * 1003 / 2 + writes) + ".00", execute("SELECT sum(total) FROM orders WHERE region = 'eu'"));
         }
     }
 
@@ -191,12 +194,13 @@ class FlywayTest {
 
         @Override
         public Log createLogger(Class<?> source) {
-            return (Log) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Log.class}, (log, method, arguments) -> {
-                if (method.getName().equals("warn")) {
-                    WARNINGS.add(arguments[0]);
-                }
-                return false;
-            });
+            return (Log) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {Log.class}, (log, method, arguments) -> {
+                        if (method.getName().equals("warn")) {
+                            WARNINGS.add(arguments[0]);
+                        }
+                        return false;
+                    });
         }
     }
 

@@ -100,7 +100,8 @@ public final class TarnDatabase extends PostgresDatabase {
             return new DatabaseException(
                     "The change set cannot run in one transaction. Move ONLINE and CONCURRENTLY statements to a"
                             + " change set of their own, or set runInTransaction:false to commit each statement"
-                            + " separately. To keep it atomic, remove these keywords and set online_ddl=prefer. " + error.getMessage(),
+                            + " separately. To keep it atomic, remove these keywords and set online_ddl=prefer. "
+                            + error.getMessage(),
                     cause);
         }
         return error;

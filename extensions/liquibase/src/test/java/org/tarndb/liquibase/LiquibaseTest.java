@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.concurrent.FutureTask;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -25,6 +22,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import liquibase.Liquibase;
@@ -43,6 +41,8 @@ import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of Liquibase on Tarn. */
 class LiquibaseTest {
@@ -177,7 +177,9 @@ class LiquibaseTest {
             writer.execute("BEGIN; INSERT INTO orders VALUES (1001, '1001')");
 
             Throwable error = assertThrows(LiquibaseException.class, update::call);
-            assertEquals("23505", ExceptionUtils.throwableOfType(error, SQLException.class).getSQLState());
+            assertEquals(
+                    "23505",
+                    ExceptionUtils.throwableOfType(error, SQLException.class).getSQLState());
             assertEquals(List.of("databasechangelog", "orders"), query(TABLES));
             assertEquals(columns, query("DESCRIBE orders"));
 
@@ -185,14 +187,18 @@ class LiquibaseTest {
             FutureTask<Object> migration = new FutureTask<>(update);
             new Thread(migration).start();
             // The change set reads the whole table, and only its commit waits for the open writer.
-            while (!migration.isDone() && query("SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'").isEmpty()) {
+            while (!migration.isDone()
+                    && query("SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'")
+                            .isEmpty()) {
                 query("UPDATE orders SET total = (total::int - 1)::text WHERE id = 1 RETURNING id");
             }
             assertEquals(columns, query("DESCRIBE orders"));
             writer.execute("INSERT INTO orders VALUES (1002, '1002'); COMMIT");
             migration.get();
         }
-        assertEquals(List.of("1001.00", "1002.00"), query("SELECT total FROM orders WHERE region = 'eu' AND total > 1000 ORDER BY 1"));
+        assertEquals(
+                List.of("1001.00", "1002.00"),
+                query("SELECT total FROM orders WHERE region = 'eu' AND total > 1000 ORDER BY 1"));
         assertEquals(List.of("migration"), query("SELECT id FROM databasechangelog"));
     }
 

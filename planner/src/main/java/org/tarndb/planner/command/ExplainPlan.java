@@ -1,6 +1,5 @@
 package org.tarndb.planner.command;
 
-import org.tarndb.planner.command.ddl.DdlCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -12,6 +11,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Profile;
@@ -64,9 +64,7 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name)
     @Override
     public @Nullable Rows run(SessionControl session) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (String line : options.analyze()
-                ? analyze(session)
-                : describe(session)) {
+        for (String line : options.analyze() ? analyze(session) : describe(session)) {
             rows.add(new @Nullable Object[] {line});
         }
         return new ListRows(COLUMNS, rows);

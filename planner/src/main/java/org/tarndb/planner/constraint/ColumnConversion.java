@@ -1,12 +1,12 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.planner.analyzer.RowScope;
-import org.tarndb.planner.analyzer.ExpressionBinder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -42,12 +42,15 @@ public final class ColumnConversion implements RowExpression {
         this.column = column;
         this.label = table.name() + "." + column.name();
         this.context = context;
-        this.reproducible = Exprs.input(value) != Input.SESSION && (check == null || Exprs.input(check) != Input.SESSION);
+        this.reproducible =
+                Exprs.input(value) != Input.SESSION && (check == null || Exprs.input(check) != Input.SESSION);
     }
 
     /** Binds an expression over the columns of a table, as in a USING clause. */
-    public static ColumnConversion bind(TableDef table, Expression value, ColumnDef column, BindContext names, EvaluationContext context) {
-        Expr bound = new ExpressionBinder(names, RowScope.of(table, null), "transform expressions").bindAssigned(value, column);
+    public static ColumnConversion bind(
+            TableDef table, Expression value, ColumnDef column, BindContext names, EvaluationContext context) {
+        Expr bound = new ExpressionBinder(names, RowScope.of(table, null), "transform expressions")
+                .bindAssigned(value, column);
         return new ColumnConversion(table, bound, column, names, context);
     }
 
@@ -69,7 +72,11 @@ public final class ColumnConversion implements RowExpression {
     @Override
     public @Nullable Object evaluate(RowLayout layout, byte[] row) {
         Object assigned = Casts.assign(
-                value.evaluate(layout, row, context), value.type(), column.type(), label, context.session().zone());
+                value.evaluate(layout, row, context),
+                value.type(),
+                column.type(),
+                label,
+                context.session().zone());
         return domainCheck == null ? assigned : domainCheck.evaluate(unused -> assigned, new BoundedContext(context));
     }
 }

@@ -17,7 +17,8 @@ import org.tarndb.storage.error.TarnException;
  *
  * @param now the fixed time of a job, or null if the expression may depend only on the row
  */
-public record RowEvaluationContext(SessionInfo session, @Nullable Instant now) implements EvaluationContext {
+public record RowEvaluationContext(
+        SessionInfo session, @Nullable Instant now) implements EvaluationContext {
     public static final RowEvaluationContext INSTANCE = new RowEvaluationContext(
             new SessionInfo("", SearchPath.DEFAULT, Catalog.SQL_NAME, ZoneOffset.UTC, SessionServices.NONE), null);
 

@@ -1,31 +1,31 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.function.Function.Input;
-import org.tarndb.planner.expr.Exprs;
-import org.tarndb.storage.type.DateTimes;
-import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.storage.catalog.JobDef;
-import org.jspecify.annotations.Nullable;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Function.Input;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.RowExpressionCompiler;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -84,7 +84,11 @@ public final class RowExpressionService implements RowExpressionCompiler {
             requireReproducible(Exprs.input(condition.expr()) == Input.TIME_ZONE, sql);
             ColumnDef result = new ColumnDef("condition", SqlType.BOOLEAN, true, null);
             return new ColumnConversion(
-                    table, Exprs.remapColumns(condition.expr(), condition.columns()::get), result, BindContext.of(Catalog.empty(), SearchPath.DEFAULT), context);
+                    table,
+                    Exprs.remapColumns(condition.expr(), condition.columns()::get),
+                    result,
+                    BindContext.of(Catalog.empty(), SearchPath.DEFAULT),
+                    context);
         }
         Catalog types = Catalog.empty();
         for (SchemaObject type : environment.objects()) {

@@ -1,10 +1,8 @@
 package org.tarndb.planner.expr;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
-import org.tarndb.planner.function.Function.Input;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +13,8 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.type.Casts;
@@ -152,7 +152,8 @@ public final class Exprs {
             own = Stream.of(input(any.test()));
         } else if (expr instanceof DomainCheck check) { // A constraint needs the time of each write.
             own = check.constraints().stream()
-                    .map(constraint -> input(constraint.condition()) == Input.TIME_ZONE ? Input.TIME_ZONE : Input.SESSION);
+                    .map(constraint ->
+                            input(constraint.condition()) == Input.TIME_ZONE ? Input.TIME_ZONE : Input.SESSION);
         } else if (expr instanceof ParameterRef
                 || (volatility(expr) != Volatility.IMMUTABLE && !(expr instanceof Let.Variable))) {
             return Input.SESSION;

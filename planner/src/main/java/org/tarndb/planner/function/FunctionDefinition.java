@@ -1,7 +1,7 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.planner.function.Declarations.Declaration;
 import java.util.stream.Collectors;
+import org.tarndb.planner.function.Declarations.Declaration;
 
 /** One overload of a function or operator in the {@link FunctionRegistry}. Immutable. */
 public final class FunctionDefinition implements Function {

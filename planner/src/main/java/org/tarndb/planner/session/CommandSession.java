@@ -1,14 +1,9 @@
 package org.tarndb.planner.session;
 
-import org.jspecify.annotations.Nullable;
-import org.tarndb.txn.StatementBody;
 import java.util.Optional;
 import java.util.Set;
-import org.tarndb.txn.schema.OnlineDdl;
-import org.tarndb.txn.ddl.DdlPlan;
-import org.tarndb.txn.job.Job;
-import org.tarndb.txn.job.JobSettings;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.planner.api.JobProgress;
@@ -23,9 +18,14 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
 
 /** The adapter through which a running DDL or utility statement accesses its session. */
@@ -117,7 +117,8 @@ final class CommandSession implements SessionControl {
     @Override
     public void writeProvisionally(JobSettings settings, Consumer<StatementScope> ddl) {
         session.executor().write(false, cancellation(), transaction -> {
-            transaction.executeProvisional(description(), cancellation(), settings, this::reportProgress, authorized(ddl));
+            transaction.executeProvisional(
+                    description(), cancellation(), settings, this::reportProgress, authorized(ddl));
             return true;
         });
     }
@@ -125,15 +126,21 @@ final class CommandSession implements SessionControl {
     @Override
     public @Nullable Job startJob(JobSettings settings, Consumer<StatementScope> ddl) {
         return session.executor()
-                .write(true, cancellation(), transaction -> Optional.ofNullable(
-                        transaction.startJob(description(), cancellation(), settings, authorized(ddl))))
+                .write(
+                        true,
+                        cancellation(),
+                        transaction -> Optional.ofNullable(
+                                transaction.startJob(description(), cancellation(), settings, authorized(ddl))))
                 .orElse(null);
     }
 
     @Override
     public DdlPlan explain(boolean plansJobs, boolean alone, Consumer<StatementScope> ddl) {
-        return session.executor().inTransaction(alone, cancellation(),
-                transaction -> transaction.explain(description(), cancellation(), plansJobs, authorized(ddl)));
+        return session.executor()
+                .inTransaction(
+                        alone,
+                        cancellation(),
+                        transaction -> transaction.explain(description(), cancellation(), plansJobs, authorized(ddl)));
     }
 
     @Override

@@ -1,7 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.storage.error.Cancellation;
-import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
@@ -15,10 +13,12 @@ import org.tarndb.planner.exec.scan.IndexScan;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.sort.Limit;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.view.ReadView;
 
@@ -40,18 +40,23 @@ final class MigrationRules {
      *
      * @param rejectsScans whether to throw if the statement would scan a table while writers wait
      */
-    static void apply(SessionTransaction session, PlannedStatement planned, boolean rejectsScans, Cancellation cancellation) {
+    static void apply(
+            SessionTransaction session, PlannedStatement planned, boolean rejectsScans, Cancellation cancellation) {
         Transaction transaction = session.current();
         Set<Long> deferred = transaction.deferredObjectIds();
         boolean cutsOver = !Collections.disjoint(deferred, usedIds(planned))
-                || ((planned.plan().hasEffects() || planned.executable() instanceof EagerQueryPlan) && deferred.stream().anyMatch(id -> planned.catalog().object(id) instanceof SequenceDef));
+                || ((planned.plan().hasEffects() || planned.executable() instanceof EagerQueryPlan)
+                        && deferred.stream().anyMatch(id -> planned.catalog().object(id) instanceof SequenceDef));
         if (rejectsScans) {
             Set<Long> blocked = new HashSet<>(session.blockedTableIds());
             if (cutsOver) {
-                deferred.stream().filter(id -> planned.catalog().table(id) != null).forEach(blocked::add);
+                deferred.stream()
+                        .filter(id -> planned.catalog().table(id) != null)
+                        .forEach(blocked::add);
             }
             if (!blocked.isEmpty()) {
-                new MigrationRules(transaction.view(), blocked).rejectScans(planned.plan().operators(), false);
+                new MigrationRules(transaction.view(), blocked)
+                        .rejectScans(planned.plan().operators(), false);
             }
         }
         if (cutsOver) {
@@ -72,7 +77,8 @@ final class MigrationRules {
     private static void addWritten(Catalog catalog, TableDef table, Set<Long> written, Set<Long> read) {
         if (written.add(table.id())) {
             table.foreignKeys().forEach(key -> read.add(key.referencedTableId()));
-            catalog.referencesTo(table.id()).forEach(reference -> addWritten(catalog, reference.table(), written, read));
+            catalog.referencesTo(table.id())
+                    .forEach(reference -> addWritten(catalog, reference.table(), written, read));
         }
     }
 

@@ -4,16 +4,16 @@ import static org.tarndb.txn.isolation.IsolationLevel.READ_COMMITTED;
 import static org.tarndb.txn.isolation.IsolationLevel.REPEATABLE_READ;
 import static org.tarndb.txn.isolation.IsolationLevel.SERIALIZABLE;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import java.util.Set;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
@@ -311,7 +311,8 @@ final class SessionTransaction {
     Set<Long> blockedTableIds() {
         Catalog committed = database.confirmedVersion().catalog();
         return Stream.concat(locks.exclusiveObjectIds(), open == null ? Stream.empty() : open.exclusiveObjectIds())
-                .filter(id -> committed.object(id) instanceof TableDef table && !table.name().isTemporary())
+                .filter(id -> committed.object(id) instanceof TableDef table
+                        && !table.name().isTemporary())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -1,16 +1,15 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.parser.ast.statement.Explain;
-import org.tarndb.txn.schema.OnlineDdl;
-import java.util.function.Function;
 import java.io.Reader;
 import java.io.Writer;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
@@ -39,6 +38,7 @@ import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.statement.StackDepth;
 import org.tarndb.txn.view.ReadView;
 

@@ -1,7 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.command.ddl.AlterTablePlan;
-import org.tarndb.planner.command.ddl.DdlCommand;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -83,8 +81,10 @@ import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.planner.command.CommandPlanner;
 import org.tarndb.planner.command.DoBlockCompiler;
 import org.tarndb.planner.command.LockTablesPlan;
+import org.tarndb.planner.command.ddl.AlterTablePlan;
 import org.tarndb.planner.command.ddl.CreateIndexPlan;
 import org.tarndb.planner.command.ddl.CreateViewPlan;
+import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.DdlContext;
 import org.tarndb.planner.command.ddl.DdlPlanner;
 import org.tarndb.planner.command.ddl.DomainHandler;
@@ -210,11 +210,7 @@ final class StatementTable {
                 ddl(ObjectCommands::createSchema));
         define(CreateTable.class, "CREATE TABLE", CHECKED_WHEN_RUN, ddl(TableCommands::create));
         define(CreateTableAs.class, "SELECT", CHECKED_WHEN_RUN, StatementPlanner::createTableAs);
-        define(
-                AlterTable.class,
-                node -> "ALTER " + node.type(),
-                StatementRules::alterTable,
-                plan(AlterTablePlan::new));
+        define(AlterTable.class, node -> "ALTER " + node.type(), StatementRules::alterTable, plan(AlterTablePlan::new));
         define(Truncate.class, "TRUNCATE TABLE", StatementRules::truncate, plan(DdlPlanner::truncate));
         define(
                 CreateView.class,

@@ -1,10 +1,9 @@
 package org.tarndb.txn.ddl;
 
-import org.tarndb.storage.catalog.Catalog;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.txn.lock.LockMode;
 
 /**
@@ -16,7 +15,10 @@ import org.tarndb.txn.lock.LockMode;
  * @param blockingReason why the work cannot be done online, or null
  */
 public record DdlPlan(
-        SortedMap<Long, LockMode> locks, List<Work> work, Catalog catalog, @Nullable String blockingReason) {
+        SortedMap<Long, LockMode> locks,
+        List<Work> work,
+        Catalog catalog,
+        @Nullable String blockingReason) {
     /**
      * A pass over all rows of a table.
      *

@@ -1,6 +1,5 @@
 package org.tarndb.txn.ddl;
 
-import org.tarndb.storage.catalog.DomainDef;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.type.SqlType;
@@ -78,7 +78,11 @@ public sealed interface TableAlteration {
      * @param sql the expression, from which a job compiles the function again, or null if it is volatile
      * @param domain the new domain of the column, which the function and the job check
      */
-    record Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql, DomainDef.@Nullable Use domain) {
+    record Using(
+            SqlType type,
+            Function<byte[], @Nullable Object> value,
+            @Nullable String sql,
+            DomainDef.@Nullable Use domain) {
         public Using(SqlType type, Function<byte[], @Nullable Object> value) {
             this(type, value, null);
         }

@@ -1,11 +1,8 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.txn.statement.DdlRecorder;
-import org.tarndb.txn.ddl.DdlPlan;
-import java.util.function.Consumer;
-import org.tarndb.storage.version.DatabaseVersion;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -20,17 +17,20 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
@@ -147,7 +147,11 @@ public final class ConstraintEditor {
     }
 
     private boolean hasRows(TableDef table) {
-        return transaction.viewOf(statement.tip()).table(table).scan(KeyRange.all(), false).next();
+        return transaction
+                .viewOf(statement.tip())
+                .table(table)
+                .scan(KeyRange.all(), false)
+                .next();
     }
 
     /**

@@ -116,8 +116,9 @@ public final class OnlineChanges {
         if (transaction.context().stores.engineOf(table) == TableEngine.MEMORY
                 && job.tasks().stream().anyMatch(task -> task.kind() == JobDef.Task.Kind.COPY)) {
             // Fails, like the blocking form, if a second copy of the rows exceeds the memory limit.
-            transaction.reserveMemory(
-                    Objects.requireNonNull(statement.tip().table(table.id())).rows().heapBytes());
+            transaction.reserveMemory(Objects.requireNonNull(statement.tip().table(table.id()))
+                    .rows()
+                    .heapBytes());
         }
         table.withJob(job).entries().forEach(entries -> entries.compile());
         return jobs.startAlteration(table, job, plan.foreignKeys(), statement.cancellation());
@@ -183,7 +184,9 @@ public final class OnlineChanges {
 
     /** Removes the provisional jobs of statements that have been undone. */
     public void removeUndone() {
-        for (Job job : List.copyOf(provisional).stream().sorted((a, b) -> Long.compare(b.id(), a.id())).toList()) {
+        for (Job job : List.copyOf(provisional).stream()
+                .sorted((a, b) -> Long.compare(b.id(), a.id()))
+                .toList()) {
             CatalogChange.CutOver cutOver = transaction.changes().cutOverOf(job.tableId());
             if (cutOver == null || !cutOver.jobIds().contains(job.id())) {
                 provisional.remove(job);

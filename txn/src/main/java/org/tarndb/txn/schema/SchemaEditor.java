@@ -1,13 +1,10 @@
 package org.tarndb.txn.schema;
 
-import java.util.Objects;
-import org.tarndb.txn.statement.DdlRecorder;
-import org.tarndb.txn.ddl.JobConflicts;
-import org.tarndb.txn.ddl.DdlPlan;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,11 +32,14 @@ import org.tarndb.storage.version.NamedStore;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 

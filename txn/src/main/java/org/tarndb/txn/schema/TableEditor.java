@@ -1,14 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.jspecify.annotations.Nullable;
-import org.tarndb.txn.statement.DdlRecorder;
-import org.tarndb.storage.catalog.JobDef;
-import org.tarndb.storage.catalog.RowConversion.Step;
-import org.tarndb.storage.catalog.RowConversion;
-import org.tarndb.txn.ddl.DdlPlan.Work.Kind;
-import org.tarndb.txn.ddl.JobConflicts;
-import org.tarndb.storage.catalog.CheckDef;
-import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,26 +10,35 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.RowConversion.Step;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.ddl.DdlPlan.Work.Kind;
+import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.VersionReadView;
@@ -157,7 +157,11 @@ final class TableEditor {
             return;
         }
         List<ColumnDef> columns = new ArrayList<>(table.columns());
-        columns.set(ordinal, changed.using() == null ? column : column.withDomain(changed.using().domain()));
+        columns.set(
+                ordinal,
+                changed.using() == null
+                        ? column
+                        : column.withDomain(changed.using().domain()));
         boolean deferred = schema.defers(table, Kind.REWRITE, column.name());
         TableRewriter rows = deferred ? null : allRows(table);
         Catalog original = statement.catalog();
@@ -166,11 +170,18 @@ final class TableEditor {
         if (deferred && using != null && using.sql() == null) {
             schema.requireBlocking("The new values of column \"" + column.name() + "\" are volatile.");
         }
-        if (deferred && !keys.isEmpty() && (using != null || !RowConversion.preservesValues(before.type(), column.type()))) {
-            schema.requireBlocking("Column \"" + column.name() + "\" is part of a foreign key and may get other values.");
+        if (deferred
+                && !keys.isEmpty()
+                && (using != null || !RowConversion.preservesValues(before.type(), column.type()))) {
+            schema.requireBlocking(
+                    "Column \"" + column.name() + "\" is part of a foreign key and may get other values.");
         }
         keys.forEach(this::suspend);
-        rewrite(rows, table, new TableChange.Rewrite(table.layout().schemaId(), columns, table.primaryKey(), table.primaryKeyName()), changed);
+        rewrite(
+                rows,
+                table,
+                new TableChange.Rewrite(table.layout().schemaId(), columns, table.primaryKey(), table.primaryKeyName()),
+                changed);
         keys.forEach(key -> restore(key, original));
     }
 
@@ -205,12 +216,16 @@ final class TableEditor {
      * @param changed null if the primary key changes
      */
     private void rewrite(
-            @Nullable TableRewriter rows, TableDef table, TableChange.Rewrite change, TableAlteration.@Nullable ChangeType changed) {
+            @Nullable TableRewriter rows,
+            TableDef table,
+            TableChange.Rewrite change,
+            TableAlteration.@Nullable ChangeType changed) {
         TableRewriter.requireNoBuild(table, "rewrite");
         TableAlteration.Using using = changed == null ? null : changed.using();
         DdlRecorder recorder = statement.recorder();
         JobDef.Environment environment = JobPlanner.environment(
-                statement, recorder == null || using == null ? List.of() : recorder.locks().keySet());
+                statement,
+                recorder == null || using == null ? List.of() : recorder.locks().keySet());
         schema.changeTable(table.id(), change);
         Step step = new Step(
                 table,
@@ -221,7 +236,9 @@ final class TableEditor {
         if (rows == null) {
             transaction.setDeferred(transaction.deferred().withRewrite(step));
         } else {
-            rows.rewrite(step.after(), using == null ? step.converter(null, null) : step.converter(using.value(), using.type()));
+            rows.rewrite(
+                    step.after(),
+                    using == null ? step.converter(null, null) : step.converter(using.value(), using.type()));
         }
     }
 
@@ -301,7 +318,11 @@ final class TableEditor {
             }
             columns.set(ordinal, columns.get(ordinal).withNullable(false));
         }
-        rewrite(rows, table, new TableChange.Rewrite(table.layout().schemaId(), columns, changed.columns(), changed.name()), null);
+        rewrite(
+                rows,
+                table,
+                new TableChange.Rewrite(table.layout().schemaId(), columns, changed.columns(), changed.name()),
+                null);
     }
 
     /** Waits for prepared commits and returns access to all rows of the locked table. */

@@ -1,6 +1,5 @@
 package org.tarndb.txn.statement;
 
-import org.tarndb.txn.view.VersionReadView;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +33,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
+import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -85,7 +85,8 @@ public final class RunningStatement {
 
     /** Returns whether the statement has left the lock on an object to the cut-over, or is only being explained. */
     public boolean defers(long objectId) {
-        return recorder != null && (recorder.explains() || transaction.deferred().covers(objectId));
+        return recorder != null
+                && (recorder.explains() || transaction.deferred().covers(objectId));
     }
 
     public TransactionState transaction() {

@@ -1,9 +1,5 @@
 package org.tarndb.txn.statement;
 
-import org.tarndb.txn.lock.LockMode;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.tarndb.txn.ddl.JobConflicts;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -27,10 +25,12 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.memory.TransactionMemory;
 import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
@@ -205,7 +205,11 @@ public final class TransactionState extends ActiveTransaction {
     private VersionReadView viewRejecting(DatabaseVersion version, Set<Long> stale) {
         return stale.isEmpty() && deferred.isEmpty()
                 ? viewOf(version)
-                : viewOf(version).rejecting(stale, deferred.locks().keySet().stream().collect(Collectors.toMap(id -> id, deferred.rewrites()::containsKey)));
+                : viewOf(version)
+                        .rejecting(
+                                stale,
+                                deferred.locks().keySet().stream()
+                                        .collect(Collectors.toMap(id -> id, deferred.rewrites()::containsKey)));
     }
 
     /** Returns the IDs of the tables, views, sequences and types whose writers the transaction excludes. */

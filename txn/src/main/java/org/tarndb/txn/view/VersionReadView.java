@@ -1,6 +1,5 @@
 package org.tarndb.txn.view;
 
-import org.tarndb.storage.version.TableVersion;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +8,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.isolation.TableReads;
 
@@ -80,7 +80,9 @@ public final class VersionReadView implements ReadView {
 
     /** Creates the error for an access that should have been preceded by the transaction's cut-over. */
     public static TarnException deferredTableError(TableDef table) {
-        return new TarnException(ErrorCode.OBJECT_IN_USE, "cannot access " + table.describe() + " before its schema change has cut over")
+        return new TarnException(
+                        ErrorCode.OBJECT_IN_USE,
+                        "cannot access " + table.describe() + " before its schema change has cut over")
                 .withHint("Query the table first, or commit.");
     }
 

@@ -2,11 +2,6 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.parser.Identifiers;
-import org.tarndb.planner.analyzer.RowScope;
-import org.tarndb.planner.analyzer.ExpressionBinder;
-import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.constraint.ColumnConversion;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,8 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.expression.Expression;
@@ -26,13 +21,12 @@ import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.constraint.BoundRowExpression;
-import org.tarndb.planner.constraint.CompiledRowExpression;
+import org.tarndb.planner.constraint.ColumnConversion;
 import org.tarndb.planner.constraint.RowExpressionService;
-import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
@@ -75,7 +69,8 @@ final class AlterTableExecutor {
     /** Runs all actions of a statement. */
     static void execute(DdlContext ddl, AlterTable node) {
         // With ONLINE, the stronger lock leaves a validation to a job, which can be paced and paused.
-        LockMode mode = node.online() == null && node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
+        LockMode mode = node.online() == null
+                        && node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
                 ? LockMode.SHARE_UPDATE_EXCLUSIVE
                 : LockMode.ACCESS_EXCLUSIVE;
         SchemaObject target = ddl.lock(node.table(), ddl.actualType(node.table(), node.type()), node.ifExists(), mode);
@@ -204,8 +199,13 @@ final class AlterTableExecutor {
         TableDef current = ddl.current(table);
         StatementContext context = ddl.session().context();
         TableAlteration.Using using = null;
-        if (value != null || (column.domain() != null && column.domain().hasConstraints())) {
-            Expression source = value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
+        ColumnDef before = current.columns().get(current.ordinalOf(column.name()));
+        if (value != null
+                || (column.domain() != null
+                        && column.domain().hasConstraints()
+                        && !column.domain().equals(before.domain()))) {
+            Expression source =
+                    value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
             BindContext names = ddl.newBindContext();
             ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
             using = new TableAlteration.Using(
@@ -213,37 +213,9 @@ final class AlterTableExecutor {
                     row -> conversion.evaluate(current.layout(), row),
                     conversion.isReproducible()
                             ? ddl.store(source, table.name(), current, names).text()
-                            : null);
-        if (value != null) {
-            CompiledRowExpression compiled = new BoundRowExpression(
-                            value,
-                            IntStream.range(0, current.columns().size()).boxed().toList())
-                    .compile();
-            using = new TableAlteration.Using(value.type(), row -> compiled.evaluate(current.layout(), row, context));
+                            : null,
+                    ddl.lockType(column).domain());
         }
-        int ordinal = current.ordinalOf(column.name());
-        if (column.domain() != null
-                && column.domain().hasConstraints()
-                && (value != null
-                        || !column.domain()
-                                .equals(current.columns().get(ordinal).domain()))) {
-            TableAlteration.Using source = using != null
-                    ? using
-                    : new TableAlteration.Using(
-                            current.columns().get(ordinal).type(),
-                            row -> current.layout().get(row, ordinal));
-            RowExpr check = domainCheck(column);
-            using = new TableAlteration.Using(column.type(), row -> {
-                Object converted = Casts.assign(
-                        source.value().apply(row),
-                        source.type(),
-                        column.type(),
-                        table.name() + "." + column.name(),
-                        context.session().zone());
-                return check.evaluate(unused -> converted, context);
-            });
-        }
-        ColumnDef before = current.columns().get(current.ordinalOf(column.name()));
         alter(new TableAlteration.ChangeType(
                 current.ordinalOf(column.name()),
                 column.type(),
@@ -263,7 +235,8 @@ final class AlterTableExecutor {
                 context.session().zone());
         try {
             if (column.domain() != null) {
-                new RowExpr(DomainBinder.checkColumn(column, 0, ddl.newBindContext())).evaluate(unused -> missing, context);
+                new RowExpr(DomainBinder.checkColumn(column, 0, ddl.newBindContext()))
+                        .evaluate(unused -> missing, context);
             }
         } catch (TarnException e) {
             return false;
@@ -283,7 +256,8 @@ final class AlterTableExecutor {
             column = columns.withExpression(
                     column, node.generatedAs(), TableAlterations.withColumn(table, column, null));
         }
-        Expr value = columns.bind(defaultOf(column), column.isGenerated() ? table : null, column, "DEFAULT expressions");
+        Expr value =
+                columns.bind(defaultOf(column), column.isGenerated() ? table : null, column, "DEFAULT expressions");
         if (column.isGenerated() || Exprs.isVolatile(value) || !addWithConstant(column, value)) {
             alter(new TableAlteration.AddColumn(column.withNullable(true), null));
             convert(column, defaultOf(column));

@@ -1,12 +1,12 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.planner.analyzer.NameResolver;
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.ObjectName;

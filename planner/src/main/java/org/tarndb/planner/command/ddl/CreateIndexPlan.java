@@ -2,7 +2,6 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.parser.ast.statement.OnlineClause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,8 +13,8 @@ import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.statement.CreateIndex;
+import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
@@ -25,12 +24,10 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.job.Job;
-import org.tarndb.txn.job.JobSettings;
 
 /** The plan for CREATE INDEX. */
 public final class CreateIndexPlan extends DdlCommand {
     private final CreateIndex node;
-
 
     public CreateIndexPlan(CreateIndex node) {
         super(
@@ -78,7 +75,9 @@ public final class CreateIndexPlan extends DdlCommand {
      * specified.
      */
     private boolean skipIfExists(SessionControl session) {
-        ObjectName name = indexName(DdlContext.names(session).requireTable(node.table()), session.view().catalog());
+        ObjectName name = indexName(
+                DdlContext.names(session).requireTable(node.table()),
+                session.view().catalog());
         IndexDef index = session.view().catalog().index(name);
         if (!node.ifNotExists() || !session.view().catalog().isNameInUse(name)) {
             return false;

@@ -1,14 +1,13 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.planner.exec.Explainer;
-import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.statement.StatementPlan;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.Explainer;
+import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.modify.TableWriter;
@@ -16,6 +15,7 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;

@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.ObjectAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -10,6 +9,7 @@ import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.StatementScope;
@@ -104,9 +104,8 @@ public abstract class DdlCommand implements CommandPlan {
     /** Returns false if the statement has to block writers, and may. */
     private boolean runProvisionally(SessionControl session) {
         boolean required = session.onlineDdl() == OnlineDdl.REQUIRE;
-        String reason = required && !session.blockedTableIds().isEmpty()
-                ? blockingReason(session, dryRun(session))
-                : null;
+        String reason =
+                required && !session.blockedTableIds().isEmpty() ? blockingReason(session, dryRun(session)) : null;
         if (reason == null) {
             try {
                 session.writeProvisionally(settings, body(session));
@@ -149,7 +148,12 @@ public abstract class DdlCommand implements CommandPlan {
         Set<Long> blocked = session.blockedTableIds();
         if (!blocked.isEmpty()) {
             return "The transaction blocks the writers of "
-                    + session.database().confirmedVersion().catalog().containerOf(ObjectAddress.table(blocked.iterator().next())).describe() + ".";
+                    + session.database()
+                            .confirmedVersion()
+                            .catalog()
+                            .containerOf(ObjectAddress.table(blocked.iterator().next()))
+                            .describe()
+                    + ".";
         }
         return form == Form.DIRECT && plan.locks().values().stream().anyMatch(LockMode::excludesWriters)
                 ? "The setting online_ddl is off."

@@ -46,7 +46,11 @@ final class DdlExplainer {
     List<String> lines() {
         boolean rejected = blockingReason != null
                 && (form == Form.JOB || (form == Form.PROVISIONAL && session.onlineDdl() == OnlineDdl.REQUIRE));
-        add("Method", rejected ? "rejected" : blockingReason != null ? "blocking" : plan.work().isEmpty() ? "instant" : "online");
+        add(
+                "Method",
+                rejected
+                        ? "rejected"
+                        : blockingReason != null ? "blocking" : plan.work().isEmpty() ? "instant" : "online");
         if (blockingReason != null) {
             add("Reason", blockingReason);
         }
@@ -72,13 +76,19 @@ final class DdlExplainer {
             case CHECK -> addWork("check " + name + " in", table, 0);
             case FOREIGN_KEY -> addWork("check foreign key " + name + " in", table, 0);
             case INDEX ->
-                addWork("build index " + name + " of", table, table.indexes().stream()
-                        .filter(index -> index.name().equals(work.name()))
-                        .mapToLong(index -> indexBytes(table, index))
-                        .max()
-                        .orElse(0));
+                addWork(
+                        "build index " + name + " of",
+                        table,
+                        table.indexes().stream()
+                                .filter(index -> index.name().equals(work.name()))
+                                .mapToLong(index -> indexBytes(table, index))
+                                .max()
+                                .orElse(0));
             case REWRITE ->
-                addWork("rewrite for " + name + " the rows and indexes of", table, rewrittenIds.add(table.id()) ? tableBytes(table) : 0);
+                addWork(
+                        "rewrite for " + name + " the rows and indexes of",
+                        table,
+                        rewrittenIds.add(table.id()) ? tableBytes(table) : 0);
         }
     }
 
@@ -86,14 +96,20 @@ final class DdlExplainer {
         TableDef before = committed.catalog().table(id);
         TableDef after = plan.catalog().table(id);
         if (before != null && after != null && before.engine() != after.engine()) {
-            addWork("after the commit, move to engine " + requireNonNull(after.engine()).sqlName() + " the data of", after, tableBytes(after));
+            addWork(
+                    "after the commit, move to engine "
+                            + requireNonNull(after.engine()).sqlName() + " the data of",
+                    after,
+                    tableBytes(after));
         }
     }
 
     private void addWork(String action, TableDef table, long bytes) {
-        add("Work", action + " " + table.describe()
-                + (estimates ? "  rows=" + rowsOf(table).size() : "")
-                + (estimates && bytes > 0 ? " space=" + MemoryAccount.formatSize(bytes) : ""));
+        add(
+                "Work",
+                action + " " + table.describe()
+                        + (estimates ? "  rows=" + rowsOf(table).size() : "")
+                        + (estimates && bytes > 0 ? " space=" + MemoryAccount.formatSize(bytes) : ""));
     }
 
     private SortedStore rowsOf(TableDef table) {
@@ -108,13 +124,17 @@ final class DdlExplainer {
     }
 
     private long tableBytes(TableDef table) {
-        return rowBytes(table) + table.indexes().stream().mapToLong(index -> indexBytes(table, index)).sum();
+        return rowBytes(table)
+                + table.indexes().stream()
+                        .mapToLong(index -> indexBytes(table, index))
+                        .sum();
     }
 
     /** Assumes columns of equal size, and counts the overhead of an entry or a row as one more column. */
     private long indexBytes(TableDef table, IndexDef index) {
         long columns = IntStream.range(0, table.columns().size())
-                .filter(ordinal -> table.primaryKey().contains(ordinal) || table.entries(index).usesColumn(ordinal))
+                .filter(ordinal -> table.primaryKey().contains(ordinal)
+                        || table.entries(index).usesColumn(ordinal))
                 .count();
         return rowBytes(table) * (columns + 1) / (table.columns().size() + 1);
     }
@@ -127,7 +147,10 @@ final class DdlExplainer {
             LockMode mode = requireNonNull(plan.locks().get(id));
             if (object != null && !object.name().isTemporary()) {
                 excludes |= mode.excludesWriters();
-                add("Lock", mode + " on " + object.describe() + (deferred && mode.excludesWriters() ? " at the cut-over" : ""));
+                add(
+                        "Lock",
+                        mode + " on " + object.describe()
+                                + (deferred && mode.excludesWriters() ? " at the cut-over" : ""));
             }
         }
         String wait;

@@ -1,32 +1,27 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.planner.api.Rows;
-import org.tarndb.parser.ast.statement.Truncate;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.AlterJob;
-import org.tarndb.parser.ast.statement.AlterTable;
-import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.SetDatabase;
+import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobKind;
 import org.tarndb.txn.job.JobSettings;
@@ -101,9 +96,14 @@ public final class DdlPlanner {
             @Override
             public @Nullable Rows run(SessionControl session) {
                 Job build = node.type() == ObjectType.INDEX && node.names().size() == 1
-                        ? session.database().jobs().find(DdlContext.names(session).resolveIndex(node.names().get(0)))
+                        ? session.database()
+                                .jobs()
+                                .find(DdlContext.names(session)
+                                        .resolveIndex(node.names().get(0)))
                         : null;
-                return build != null && build.kind() == JobKind.INDEX && OnlineJobs.cancelDropped(build, "DROP INDEX", session)
+                return build != null
+                                && build.kind() == JobKind.INDEX
+                                && OnlineJobs.cancelDropped(build, "DROP INDEX", session)
                         ? null
                         : super.run(session);
             }
@@ -139,5 +139,4 @@ public final class DdlPlanner {
             }
         });
     }
-
 }

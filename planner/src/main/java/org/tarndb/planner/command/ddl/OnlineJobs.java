@@ -1,26 +1,22 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.ObjectAddress;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
-import java.util.function.Predicate;
-import org.tarndb.txn.job.Jobs;
-import org.tarndb.planner.analyzer.NameResolver;
-import java.util.List;
+
 import java.util.ArrayList;
-import java.util.function.Function;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.exec.statement.SessionControl;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.Jobs;
 
 /** Helpers for statements that start, wait for or cancel jobs. */
 final class OnlineJobs {
@@ -41,7 +37,8 @@ final class OnlineJobs {
     static void requireNoBlock(SessionControl session, String statement) {
         if (session.inTransaction()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, statement + " cannot run inside a transaction block")
-                    .withHint("Commit or roll back the transaction first, or use online_ddl = prefer instead of ONLINE.");
+                    .withHint(
+                            "Commit or roll back the transaction first, or use online_ddl = prefer instead of ONLINE.");
         }
     }
 
@@ -53,8 +50,8 @@ final class OnlineJobs {
     static Job require(SessionControl session, QualifiedName name) {
         NameResolver names = DdlContext.names(session);
         Jobs jobs = session.database().jobs();
-        Predicate<ObjectName> exists = candidate -> names.catalog().isNameInUse(candidate)
-                || names.catalog().tableOfConstraint(candidate) != null;
+        Predicate<ObjectName> exists = candidate ->
+                names.catalog().isNameInUse(candidate) || names.catalog().tableOfConstraint(candidate) != null;
         ObjectName resolved = names.resolve(name, exists.or(candidate -> jobs.find(candidate) != null));
         Job job = jobs.find(resolved);
         if (job == null) {

@@ -3,19 +3,14 @@ package org.tarndb.planner.command.ddl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.job.Job;
-import org.tarndb.txn.job.JobSettings;
 
 /**
  * The plan for REINDEX, which rebuilds one index or all secondary indexes of a table.
@@ -83,5 +78,4 @@ public final class ReindexPlan extends DdlCommand {
         }
         return session.database().jobs().startReindex(table, index, settings.toOptions(), session.cancellation());
     }
-
 }

@@ -1,13 +1,8 @@
 package org.tarndb.planner.exec.statement;
 
-import org.jspecify.annotations.Nullable;
-import org.tarndb.txn.Transaction;
 import java.util.Set;
-import org.tarndb.txn.schema.OnlineDdl;
-import org.tarndb.txn.ddl.DdlPlan;
-import org.tarndb.txn.job.Job;
-import org.tarndb.txn.job.JobSettings;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.SearchPath;
@@ -16,7 +11,12 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.Transaction;
+import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
 
 /**

@@ -1,6 +1,5 @@
 package org.tarndb.planner.function.builtin;
 
-import org.tarndb.planner.function.Function.Input;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;

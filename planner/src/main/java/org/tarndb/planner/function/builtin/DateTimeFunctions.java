@@ -5,7 +5,6 @@ import static org.tarndb.storage.type.DateTimes.MICROS_PER_HOUR;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_MINUTE;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_SECOND;
 
-import org.tarndb.planner.function.Function.Input;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.ScalarFunction;
 import org.tarndb.storage.error.ErrorCode;

@@ -1,9 +1,9 @@
 package org.tarndb.planner.function.builtin;
 
-import org.tarndb.planner.function.Function.Input;
 import java.util.List;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;

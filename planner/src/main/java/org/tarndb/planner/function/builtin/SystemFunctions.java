@@ -1,11 +1,11 @@
 package org.tarndb.planner.function.builtin;
 
-import org.tarndb.planner.function.Function.Input;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.env.Env;
