@@ -44,3 +44,9 @@ CREATE TABLE copied_with_option WITH (engine = nonsense) AS SELECT 1 AS a;
 --> ERROR 22023
 CREATE TABLE copied_with_option WITH (engine = memory) AS SELECT 1 AS a;
 --> COUNT 1
+
+-- The volatile defaults of one statement are computed one column after another.
+CREATE TABLE filled (a int);
+CREATE SEQUENCE shared;
+ALTER TABLE filled ADD b int DEFAULT nextval('shared'), ADD c int DEFAULT currval('shared');
+--> ERROR 0A000

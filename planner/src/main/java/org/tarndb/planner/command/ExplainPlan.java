@@ -11,6 +11,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Profile;
@@ -63,12 +64,18 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name)
     @Override
     public @Nullable Rows run(SessionControl session) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (String line : options.analyze()
-                ? analyze(session)
-                : describe(explained, new Explainer(options.costs(), false, null))) {
+        for (String line : options.analyze() ? analyze(session) : describe(session)) {
             rows.add(new @Nullable Object[] {line});
         }
         return new ListRows(COLUMNS, rows);
+    }
+
+    private List<String> describe(SessionControl session) {
+        List<String> lines = new ArrayList<>(describe(explained, new Explainer(options.costs(), false, null)));
+        if (explained instanceof DdlCommand ddl) {
+            lines.addAll(ddl.explain(session, options.costs()));
+        }
+        return lines;
     }
 
     private List<String> describe(StatementPlan plan, Explainer explainer) {

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.type.SqlType;
@@ -75,15 +76,21 @@ public sealed interface TableAlteration {
      * A function from an encoded row to a value of the type, in internal form.
      *
      * @param sql the expression, from which a job compiles the function again, or null if it cannot
+     * @param domain the new domain of the column, which the function and the job check
      * @param fill whether the expression is a volatile default, which only the leader evaluates
      */
-    record Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql, boolean fill) {
-        public Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql) {
-            this(type, value, sql, false);
-        }
-
+    record Using(
+            SqlType type,
+            Function<byte[], @Nullable Object> value,
+            @Nullable String sql,
+            DomainDef.@Nullable Use domain,
+            boolean fill) {
         public Using(SqlType type, Function<byte[], @Nullable Object> value) {
             this(type, value, null);
+        }
+
+        public Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql) {
+            this(type, value, sql, null, false);
         }
     }
 
