@@ -123,9 +123,14 @@ public final class EntrySorter implements AutoCloseable {
 
     /** A cursor over a sorted in-memory buffer. */
     private static final class BufferEntries implements SortedEntries {
+        /** Locating several entries in one loop lets their cache misses overlap. */
+        private static final int BATCH = 64;
+
         private final SortBuffer buffer;
+        private final int[] starts = new int[BATCH];
         private int next;
         private int address;
+        private int start;
 
         BufferEntries(SortBuffer buffer) {
             this.buffer = buffer;
@@ -136,6 +141,10 @@ public final class EntrySorter implements AutoCloseable {
             if (next == buffer.count()) {
                 return false;
             }
+            for (int i = 0; next % BATCH == 0 && i < Math.min(BATCH, buffer.count() - next); i++) {
+                starts[i] = buffer.start(buffer.addresses()[next + i]);
+            }
+            start = starts[next % BATCH];
             address = buffer.addresses()[next++];
             return true;
         }
@@ -147,12 +156,12 @@ public final class EntrySorter implements AutoCloseable {
 
         @Override
         public int start() {
-            return buffer.start(address);
+            return start;
         }
 
         @Override
         public int end() {
-            return buffer.start(address) + buffer.length(address);
+            return start + buffer.length(address);
         }
 
         @Override

@@ -79,19 +79,27 @@ public final class KeyHints implements AutoCloseable {
             return;
         }
         Cursor<byte[]> row = rows.uncachedCursor(new KeyRange(cursor.key(), false, starts.get(nextRange), true), true);
-        for (long count = 0; rowsLeft > 0 && bytes <= limitBytes && row.next(); count++, rowsLeft--) {
-            if (count % rangeRows == 0) {
-                starts.set(nextRange, row.key());
-                if (!proceed.getAsBoolean()) {
-                    return;
+        long[] hashes = new long[rangeRows];
+        boolean hasRow = row.next();
+        while (hasRow && rowsLeft > 0 && bytes <= limitBytes) {
+            starts.set(nextRange, row.key());
+            if (!proceed.getAsBoolean()) {
+                return;
+            }
+            bytes += row.key().length + ARRAY_OVERHEAD_BYTES;
+            int count = 0;
+            for (int i = 0; hasRow && rowsLeft > 0 && i < rangeRows; i++, rowsLeft--) {
+                byte[] key = index.keyIfComputable(row.value());
+                if (key != null && index.mustBeUnique(key)) {
+                    hashes[count++] = hash(key);
                 }
-                bytes += row.key().length + ARRAY_OVERHEAD_BYTES;
-                nextRange++;
+                hasRow = row.next();
             }
-            byte[] key = index.keyIfComputable(row.value());
-            if (key != null && index.mustBeUnique(key)) {
-                add(hash(key), nextRange - 1);
+            // A separate loop lets the cache misses overlap.
+            for (int i = 0; i < count; i++) {
+                add(hashes[i], nextRange);
             }
+            nextRange++;
         }
         rowsLeft = 0;
     }

@@ -36,7 +36,8 @@ final class IndexBuilder {
     /** A table with runs is indexed in about this many steps, each of which survives a crash. */
     private static final int DURABLE_STEPS = 8;
 
-    private static final long MIN_DURABLE_STEP_ROWS = 100_000;
+    /** A few seconds of work. Each step costs a checkpoint and, if unique, a pass over the earlier entries. */
+    private static final long MIN_DURABLE_STEP_ROWS = 2_000_000;
 
     private final CommitPipeline pipeline;
     private final IndexDef index;
