@@ -15,16 +15,12 @@ final class PageCompressor {
     /** Larger pages are not compressed, to avoid another copy on the heap. */
     private static final int MAX_COMPRESSED_BYTES = 4 << 20;
 
-    /** After this many incompressible pages in a row, only one page in this many is tried. */
-    private static final int PROBE_INTERVAL = 8;
-
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
     private static final int SHORT_COPY_BYTES = 2 * Long.BYTES;
     private static final int MIN_MATCH_BYTES = 4;
     private static final int EXTENDED_LENGTH = 15;
 
     private byte[] buffer = new byte[0];
-    private int incompressiblePages;
 
     /** Returns the compressed page, which is valid until the next call, or null if it saves less than an eighth. */
     @Nullable
@@ -33,14 +29,9 @@ final class PageCompressor {
         if (length > MAX_COMPRESSED_BYTES) {
             return null;
         }
-        if (incompressiblePages >= PROBE_INTERVAL && incompressiblePages % PROBE_INTERVAL != 0) {
-            incompressiblePages++;
-            return null;
-        }
         buffer = BlockBuilder.reserve(buffer, Lz4.FACTORY.fastCompressor().maxCompressedLength(length));
         int compressed = Lz4.FACTORY.fastCompressor().compress(page.array(), 0, length, buffer, 0);
-        incompressiblePages = compressed > length - length / 8 ? incompressiblePages + 1 : 0;
-        return incompressiblePages > 0 ? null : ByteBuffer.wrap(buffer, 0, compressed);
+        return compressed > length - length / 8 ? null : ByteBuffer.wrap(buffer, 0, compressed);
     }
 
     /** Returns the contents of a stored page whose checksum has been verified. */

@@ -42,15 +42,4 @@ class PageCompressorTest {
         assertTrue(decoded > 1_000);
     }
 
-    @Test
-    void compressesAgainAfterIncompressiblePages() {
-        PageCompressor compressor = new PageCompressor();
-        byte[] noise = new byte[4_096];
-        for (int i = 0; i < 21; i++) {
-            random.nextBytes(noise);
-            assertNull(compressor.compress(ByteBuffer.wrap(noise)));
-        }
-        IntStream.range(0, 7).forEach(i -> compressor.compress(ByteBuffer.allocate(4_096)));
-        assertNotNull(compressor.compress(ByteBuffer.allocate(4_096)));
-    }
 }
