@@ -1,16 +1,17 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.storage.catalog.CheckDef;
-import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
@@ -23,8 +24,8 @@ import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
@@ -144,18 +145,9 @@ final class TableEditor {
         if (changed.using() == null && before.equals(column)) {
             return;
         }
-        // A CHECK constraint may evaluate differently if the type kind or collation changes, which forces a rewrite.
-        boolean checksHold = table.checks().isEmpty()
-                || (before.type().kind() == column.type().kind()
-                        && Collation.of(before.type()) == Collation.of(column.type()));
-        if (changed.using() == null && checksHold && TableAlterations.isReadableAs(table, ordinal, column.type())) {
-            schema.changeTable(
-                    table.id(),
-                    new TableChange.ChangeColumn(
-                            table.layout().schemaId(), ordinal, column, Collections.emptySortedMap()));
+        if (changed.using() == null && widen(table, changed, column)) {
             return;
         }
-
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.set(ordinal, column);
         TableRewriter rows = allRows(table);
@@ -164,6 +156,30 @@ final class TableEditor {
         keys.forEach(this::suspend);
         rows.rewrite(columns, table.primaryKey(), table.primaryKeyName(), rows.conversion(changed, column));
         keys.forEach(key -> restore(key, original));
+    }
+
+    /** Changes a column's type in the catalog only. Returns false if the stored data or a check rules that out. */
+    private boolean widen(TableDef table, TableAlteration.ChangeType changed, ColumnDef column) {
+        int ordinal = changed.ordinal();
+        Predicate<String> keepsResult = changed.keepsResult();
+        if (!table.checks().stream().allMatch(check -> !check.validated() || keepsResult.test(check.sql()))
+                || !TableAlterations.isReadableAs(
+                        table,
+                        ordinal,
+                        column.type(),
+                        index -> index.shape().expressions().stream().allMatch(keepsResult))) {
+            return false;
+        }
+        SortedMap<Long, IndexShape> shapes = new TreeMap<>();
+        table.indexes().forEach(index -> shapes.put(index.id(), index.shape()));
+        schema.changeTable(
+                table.id(), new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, shapes));
+        TableDef widened = statement.currentTable(table);
+        if (!widened.checks().isEmpty()) {
+            transaction.evaluator().checkOf(widened); // The conditions must still compile.
+        }
+        foreignKeysOn(widened, ordinal).forEach(this::requireCompatible);
+        return true;
     }
 
     /** Returns the foreign keys that have the column on either side. */
@@ -190,7 +206,7 @@ final class TableEditor {
                 reference.table().id(), reference.key().id()));
     }
 
-    private void restore(ForeignKeyReference reference, Catalog original) {
+    private void requireCompatible(ForeignKeyReference reference) {
         ForeignKeyDef key = reference.key();
         TableDef table = statement.currentTable(reference.table());
         TableDef referenced = Objects.requireNonNull(statement.catalog().table(key.referencedTableId()));
@@ -198,6 +214,12 @@ final class TableEditor {
         for (int i = 0; i < targets.size(); i++) {
             ReferencedKey.requireCompatible(table, key.columns().get(i), referenced, targets.get(i), key.name());
         }
+    }
+
+    private void restore(ForeignKeyReference reference, Catalog original) {
+        requireCompatible(reference);
+        ForeignKeyDef key = reference.key();
+        TableDef table = statement.currentTable(reference.table());
         schema.constraints().addAndValidate(table, key);
         ObjectAddress address = ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), key.id());
         schema.setComment(address, original.comment(address));
