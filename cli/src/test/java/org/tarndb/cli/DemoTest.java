@@ -105,6 +105,19 @@ class DemoTest {
         runDemo("--engine=lsm");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--engine=lsm", "--rate=0", "--sync-failures=3"})
+    void migratesUnderLoad(String option) throws IOException {
+        assertEquals(List.of("migration"), runDemo("migrate", option).findValuesAsText("index"));
+        assertTrue(output.lines().allMatch(line -> line.matches("\\p{Print}{0,80}")), output);
+    }
+
+    @Test
+    void failsIfMigratedRowDiffersFromLedger() {
+        run(1, List.of("demo", "migrate", "--scale=0.001", "--seconds=0", "--tamper"));
+        assertTrue(output.contains("PROBLEM  order 34 has values"), output);
+    }
+
     @Test
     void resumesBuildAfterCrash() throws IOException {
         runDemo("--crash");
@@ -154,6 +167,8 @@ class DemoTest {
                 "--url jdbc:h2:mem:",
                 "--crash --url jdbc:tarn:mem:",
                 "--crash --sync-failures 1",
+                "migrate --crash",
+                "upgrade",
                 "--sync-failures x",
                 "--sync-failures -1",
                 "--sync-failures 51%",

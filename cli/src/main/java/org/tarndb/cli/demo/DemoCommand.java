@@ -1,5 +1,7 @@
 package org.tarndb.cli.demo;
 
+import org.tarndb.cli.workload.Orders.Schema;
+import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -24,12 +26,19 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         description = {
-            "Build four indexes online while other threads write to the table.",
+            "Build four indexes online, or migrate two tables, while other threads write.",
             "Reports write latency and verifies that no write was lost.%n"
         },
         footer = "%nSee also: tarn demo cluster --help, tarn demo snapshots --help")
 public final class DemoCommand extends BaseCommand {
     private static final String MEMORY_PREFIX = "jdbc:tarn:mem:";
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "migrate",
+            description = "Widen a referenced key, retype a column and add constraints instead of building indexes.")
+    @Nullable
+    String scenario;
 
     @Mixin
     WorkloadOptions options = new WorkloadOptions();
@@ -45,6 +54,9 @@ public final class DemoCommand extends BaseCommand {
     @Option(names = "--crash", description = "Kill the process during a build, then recover and verify the database.")
     boolean crash;
 
+    @Option(names = "--tamper", description = "Change a row without recording it, so that verification fails.")
+    boolean tamper;
+
     @Option(
             names = "--engine",
             paramLabel = "lsm|memory",
@@ -55,7 +67,7 @@ public final class DemoCommand extends BaseCommand {
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description = "Database to use (default: a temporary one). Replaces the table tarn_demo.orders.")
+            description = "Database to use (default: a temporary one). Replaces its tables in tarn_demo.")
     @Nullable
     String url;
 
@@ -63,7 +75,10 @@ public final class DemoCommand extends BaseCommand {
     public Integer call() throws SQLException, IOException, InterruptedException {
         options.validate(this);
         require(options.writers > 0, "--writers must be at least 1");
-        require(!crash || faults == null, "--crash cannot be combined with --sync-failures");
+        require(scenario == null || scenario.equals("migrate"), "unknown demo \"" + scenario + "\"");
+        require(
+                !crash || (faults == null && scenario == null && !tamper),
+                "--crash cannot be combined with migrate, --sync-failures or --tamper");
         require(engine == null || List.of("lsm", "memory").contains(engine), "--engine must be lsm or memory");
         if (url != null) {
             require(url.startsWith("jdbc:tarn:"), "--url must start with jdbc:tarn:");
@@ -72,13 +87,13 @@ public final class DemoCommand extends BaseCommand {
         }
         Console console = console();
         console.println("Generating TPC-H data at scale factor %s", options.scale);
-        Orders orders = new Orders(options.scale);
+        Orders orders = new Orders(options.scale, scenario == null ? Schema.CURRENT : Schema.OUTDATED_WITH_LINE_ITEMS);
         try (TemporaryDirectory directory = TemporaryDirectory.create()) {
             Target target = Target.tarn(databaseUrl(directory.path().resolve("db")));
             List<RunResult> results = crash
                     ? List.of(new CrashDemo(options, orders, console)
                             .run(target, directory.path().resolve("ledger")))
-                    : buildIndexes(target, orders, console);
+                    : runWorkload(target, orders, console);
             return Report.write(results, orders, options, console);
         }
     }
@@ -89,14 +104,17 @@ public final class DemoCommand extends BaseCommand {
         return sharedUrl(address) + (engine == null ? "" : ";default_engine=" + engine);
     }
 
-    private List<RunResult> buildIndexes(Target target, Orders orders, Console console)
+    private List<RunResult> runWorkload(Target target, Orders orders, Console console)
             throws SQLException, IOException, InterruptedException {
 
         if (faults != null) {
             FaultyJournal.install(memoryName(target.url()), faults);
         }
         try (Workload workload = new Workload(target, options, new Ledger(orders), faults, console)) {
-            return workload.buildIndexes(List.of(OrderIndex.values()));
+            if (tamper) {
+                workload.tamper();
+            }
+            return scenario == null ? workload.buildIndexes(List.of(OrderIndex.values())) : List.of(workload.migrate());
         }
     }
 

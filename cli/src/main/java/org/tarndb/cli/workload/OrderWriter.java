@@ -1,5 +1,6 @@
 package org.tarndb.cli.workload;
 
+import java.math.BigDecimal;
 import io.trino.tpch.Order;
 import java.io.IOException;
 import java.sql.Connection;
@@ -33,7 +34,8 @@ final class OrderWriter implements AutoCloseable {
         ACTIVE
     }
 
-    private static final int READ_ONLY_INTERVAL = 10;
+    static final int READ_ONLY_INTERVAL = 10;
+    private static final int MAX_PRICE_CENTS = 50_000_000;
 
     /** The key slot for rows with a duplicate reference. Regular writes use slots 0 and 1. See {@link Orders}. */
     private static final int DUPLICATE_SLOT = 2;
@@ -114,7 +116,9 @@ final class OrderWriter implements AutoCloseable {
             key = randomOwnKey(random.nextInt(2));
             delete = random.nextBoolean();
         } while (delete && ledger.get(key) == null);
-        write(key, delete ? null : randomValues(nextReferenceSeed++));
+        OrderValues old = ledger.get(key);
+        int lineItems = old != null ? old.lineItems() : ledger.orders().hasLineItems() ? 1 : 0;
+        write(key, delete ? null : randomValues(nextReferenceSeed++, lineItems));
     }
 
     /** Sets a row to the values, or deletes it if they are null, and records the outcome in the ledger. */
@@ -124,8 +128,10 @@ final class OrderWriter implements AutoCloseable {
         try {
             if (values == null) {
                 updateCount = delete(key);
+            } else if (ledger.get(key) != null) {
+                updateCount = update(key, values);
             } else {
-                updateCount = ledger.get(key) == null ? insert(key, values) : update(key, values);
+                updateCount = values.lineItems() == 0 ? insert(key, values) : insertWithLineItem(key, values);
             }
         } catch (SQLException e) {
             if (Target.isRollback(e) || target.uniqueViolation().test(e)) {
@@ -141,7 +147,7 @@ final class OrderWriter implements AutoCloseable {
 
     private void insertDuplicateKey(WriteStatistics statistics) throws SQLException {
         long key = randomReadOnlyKey();
-        if (tryInsertAndRollBack(key, randomValues(nextReferenceSeed++), statistics)) {
+        if (tryInsertAndRollBack(key, randomValues(nextReferenceSeed++, 0), statistics)) {
             throw new IllegalStateException("duplicate primary key " + key + " was accepted");
         }
     }
@@ -150,7 +156,7 @@ final class OrderWriter implements AutoCloseable {
         UniqueIndexState state = uniqueIndexState;
         long originalKey = randomReadOnlyKey();
         long key = randomOwnKey(DUPLICATE_SLOT);
-        OrderValues duplicate = randomValues(originalKey);
+        OrderValues duplicate = randomValues(originalKey, 0);
         if (state == UniqueIndexState.EXPECTED_TO_FAIL) {
             commitDuplicate(key, duplicate, statistics);
         } else if (tryInsertAndRollBack(key, duplicate, statistics)) {
@@ -220,11 +226,12 @@ final class OrderWriter implements AutoCloseable {
         return Orders.key(1 + writableIndex + readOnlyRowsBefore, slot);
     }
 
-    private OrderValues randomValues(long referenceSeed) {
+    private OrderValues randomValues(long referenceSeed, int lineItems) {
         return new OrderValues(
                 Orders.reference(referenceSeed),
                 1L + random.nextInt(ledger.orders().customerCount()),
-                random.nextBoolean() ? OrderValues.OPEN : OrderValues.FULFILLED);
+                random.nextBoolean() ? OrderValues.OPEN : OrderValues.FULFILLED,
+1L + random.nextInt(MAX_PRICE_CENTS), lineItems);
     }
 
     private int insert(long key, OrderValues values) throws SQLException {
@@ -234,13 +241,28 @@ final class OrderWriter implements AutoCloseable {
         }
     }
 
+    private int insertWithLineItem(long key, OrderValues values) throws SQLException {
+        connection.setAutoCommit(false);
+        try (PreparedStatement line = connection.prepareStatement(Orders.INSERT_LINE_ITEM)) {
+            int updateCount = insert(key, values);
+            Orders.bindLineItem(line, key, 1, 1, 1);
+            line.executeUpdate();
+            connection.commit();
+            return updateCount;
+        } finally {
+            connection.rollback();
+            connection.setAutoCommit(true);
+        }
+    }
+
     private int update(long key, OrderValues values) throws SQLException {
         try (PreparedStatement update = connection.prepareStatement("UPDATE " + target.table()
-                + " SET o_reference = ?, o_custkey = ?, o_orderstatus = ? WHERE o_orderkey = ?")) {
+                + " SET o_reference = ?, o_custkey = ?, o_orderstatus = ?, o_totalprice = ? WHERE o_orderkey = ?")) {
             update.setString(1, values.reference());
             update.setLong(2, values.customer());
             update.setString(3, String.valueOf(values.status()));
-            update.setLong(4, key);
+            update.setBigDecimal(4, BigDecimal.valueOf(values.priceCents(), 2));
+            update.setLong(5, key);
             return update.executeUpdate();
         }
     }

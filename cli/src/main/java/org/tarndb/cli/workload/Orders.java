@@ -1,5 +1,10 @@
 package org.tarndb.cli.workload;
 
+import io.trino.tpch.LineItemGenerator;
+import io.trino.tpch.LineItem;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Iterator;
 import io.trino.tpch.Distributions;
 import io.trino.tpch.Order;
 import io.trino.tpch.OrderGenerator;
@@ -23,32 +28,70 @@ import org.jspecify.annotations.Nullable;
  * new rows over the whole table, on both sides of an index build's scan position.
  */
 public final class Orders {
-    private static final int STANDARD_TEXT_POOL_BYTES = 300 << 20;
+    /** The tables that a workload starts with. */
+    public enum Schema {
+        CURRENT,
+        /** The definition that {@link Migration} changes. */
+        OUTDATED,
+        /** Like {@link #OUTDATED}, with the keys and quantities of {@code lineitem}. Only for Tarn. */
+        OUTDATED_WITH_LINE_ITEMS
+    }
 
+    static final String LINE_ITEMS = "tarn_demo.lineitem";
+    static final String INSERT_LINE_ITEM = "INSERT INTO " + LINE_ITEMS + " VALUES (?, ?, ?, ?)";
+
+    private static final int STANDARD_TEXT_POOL_BYTES = 300 << 20;
+    private static final int TEXT_POOL_HEAP_DIVISOR = 16;
     private static final int BATCH_SIZE = 1_000;
     private static final int ORDERS_PER_CUSTOMER = 10;
 
+    // The layout of a row in the buffer, which starts with the customer.
+    private static final int PRICE = 4;
+    private static final int STATUS = 8;
+    private static final int LINE_COUNT = 9;
+    private static final int ROW_BYTES = 10;
+
+    private final Schema schema;
     private final OrderGenerator generator;
-    private final int[] customers;
-    private final char[] statuses;
+    private final Iterable<LineItem> lineItems;
+
+    /** Outside the heap, which a benchmark may limit. */
+    private final ByteBuffer rows;
+
+    public Orders(double scale) {
+        this(scale, Schema.CURRENT);
+    }
 
     /** Generates the orders for a TPC-H scale factor. Scale factor 1 has 1,500,000 rows. */
-    public Orders(double scale) {
+    public Orders(double scale, Schema schema) {
+        this.schema = schema;
         // The standard pool of comment text takes seconds to generate, so smaller tables use a smaller one.
         Distributions distributions = Distributions.getDefaultDistributions();
-        TextPool comments = new TextPool((int) (Math.min(scale, 1) * STANDARD_TEXT_POOL_BYTES), distributions);
+        double poolBytes = Math.min(
+                Math.min(scale, 1) * STANDARD_TEXT_POOL_BYTES,
+                (double) Runtime.getRuntime().maxMemory() / TEXT_POOL_HEAP_DIVISOR);
+        TextPool comments = new TextPool((int) poolBytes, distributions);
         generator = new OrderGenerator(scale, 1, 1, distributions, comments);
-        customers = new int[(int) (scale * OrderGenerator.SCALE_BASE)];
-        statuses = new char[customers.length];
-        int i = 0;
+        lineItems = hasLineItems() ? new LineItemGenerator(scale, 1, 1, distributions, comments) : List.of();
+
+        rows = ByteBuffer.allocateDirect((int) (scale * OrderGenerator.SCALE_BASE) * ROW_BYTES);
         for (Order order : generator) {
-            customers[i] = Math.toIntExact(order.getCustomerKey());
-            statuses[i++] = order.getOrderStatus();
+            int row = offset(order.getOrderKey());
+            rows.putInt(row, Math.toIntExact(order.getCustomerKey()))
+                    .putInt(row + PRICE, Math.toIntExact(order.getTotalPriceInCents()))
+                    .put(row + STATUS, (byte) order.getOrderStatus());
+        }
+        for (LineItem item : lineItems) {
+            rows.put(offset(item.getOrderKey()) + LINE_COUNT, (byte) item.getLineNumber());
         }
     }
 
     public int count() {
-        return customers.length;
+        return rows.capacity() / ROW_BYTES;
+    }
+
+    boolean hasLineItems() {
+        return schema == Schema.OUTDATED_WITH_LINE_ITEMS;
     }
 
     int customerCount() {
@@ -60,15 +103,23 @@ public final class Orders {
         return rowNumber / 8 * 32 + slot * 8L + rowNumber % 8;
     }
 
+    private static long rowNumber(long key) {
+        return key / 32 * 8 + key % 8;
+    }
+
+    private static int offset(long key) {
+        return (int) (rowNumber(key) - 1) * ROW_BYTES;
+    }
+
     /** Returns the generated order with this key, or null if there is none. */
     @Nullable
     OrderValues get(long key) {
-        long rowNumber = key / 32 * 8 + key % 8;
+        long rowNumber = rowNumber(key);
         if (rowNumber < 1 || rowNumber > count() || key != key(rowNumber, 0)) {
             return null;
         }
-        int i = (int) rowNumber - 1;
-        return new OrderValues(reference(key), customers[i], statuses[i]);
+        int row = offset(key);
+        return new OrderValues(reference(key), rows.getInt(row), (char) rows.get(row + STATUS), rows.getInt(row + PRICE), rows.get(row + LINE_COUNT));
     }
 
     /** Returns a pseudorandom reference. The SplitMix64 finalizer is a bijection, so distinct seeds never collide. */
@@ -78,37 +129,68 @@ public final class Orders {
         return "R" + HexFormat.of().toHexDigits(bits ^ (bits >>> 31));
     }
 
-    /** Creates and loads the table. In a Tarn database, replaces the table of an earlier run. */
+    /** Creates and loads the tables. In a Tarn database, replaces the tables of an earlier run. */
     public void load(Target target) throws SQLException {
         try (Connection connection = target.connect();
                 Statement statement = connection.createStatement()) {
             if (target.isTarn()) {
                 statement.execute("CREATE SCHEMA IF NOT EXISTS tarn_demo");
-                statement.execute("DROP TABLE IF EXISTS " + target.table());
+                statement.execute("DROP TABLE IF EXISTS " + LINE_ITEMS + ", " + target.table());
             }
-            statement.execute(
-                    "CREATE TABLE " + target.table() + " (o_orderkey " + target.keyType() + " NOT NULL PRIMARY KEY,"
-                            + " o_reference VARCHAR(17) NOT NULL, o_custkey BIGINT NOT NULL,"
-                            + " o_orderstatus CHAR(1) NOT NULL,"
-                            + " o_totalprice DECIMAL(15, 2) NOT NULL, o_orderdate DATE NOT NULL,"
-                            + " o_orderpriority VARCHAR(15) NOT NULL, o_clerk VARCHAR(15) NOT NULL,"
-                            + " o_shippriority INTEGER NOT NULL, o_comment VARCHAR(79) NOT NULL)");
+            statement.execute("CREATE TABLE " + target.table() + " (" + columnsSql(target, schema != Schema.CURRENT) + ")");
+            if (hasLineItems()) {
+                statement.execute("CREATE TABLE " + LINE_ITEMS + " (l_orderkey INTEGER REFERENCES " + target.table()
+                        + " ON UPDATE CASCADE ON DELETE CASCADE, l_linenumber INTEGER, l_partkey INTEGER NOT NULL,"
+                        + " l_quantity INTEGER NOT NULL, PRIMARY KEY (l_orderkey, l_linenumber))");
+            }
+
             connection.setAutoCommit(false);
-            try (PreparedStatement insert = connection.prepareStatement(insertSql(target))) {
-                int rows = 0;
-                for (Order order : generator) {
-                    bind(insert, order.getOrderKey(), Objects.requireNonNull(get(order.getOrderKey())), order);
-                    insert.addBatch();
-                    if (++rows % BATCH_SIZE == 0 || rows == count()) {
-                        insert.executeBatch();
-                        connection.commit();
-                    }
+            insertAll(connection, insertSql(target), generator, (insert, order) ->
+                    bind(insert, order.getOrderKey(), Objects.requireNonNull(get(order.getOrderKey())), order));
+            if (hasLineItems()) {
+                insertAll(connection, INSERT_LINE_ITEM, lineItems, (insert, item) ->
+                        bindLineItem(insert, item.getOrderKey(), item.getLineNumber(), item.getPartKey(), item.getQuantity()));
+            }
+        }
+    }
+
+    static String columnsSql(Target target, boolean outdated) {
+        return "o_orderkey " + (outdated ? "INTEGER" : target.keyType()) + " NOT NULL PRIMARY KEY,"
+                + " o_reference VARCHAR(17) NOT NULL, o_custkey BIGINT NOT NULL, o_orderstatus CHAR(1) NOT NULL,"
+                + " o_totalprice " + (outdated ? "DOUBLE PRECISION" : "DECIMAL(15, 2)") + " NOT NULL,"
+                + " o_orderdate DATE NOT NULL, o_orderpriority VARCHAR(15) NOT NULL,"
+                + " o_clerk VARCHAR(15)" + (outdated ? "" : " NOT NULL") + ","
+                + " o_shippriority INTEGER NOT NULL, o_comment VARCHAR(79) NOT NULL";
+    }
+
+    private interface Binder<T> {
+        void bind(PreparedStatement insert, T row) throws SQLException;
+    }
+
+    private static <T> void insertAll(Connection connection, String sql, Iterable<T> rows, Binder<T> binder)
+            throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(sql)) {
+            long count = 0;
+            for (Iterator<T> row = rows.iterator(); row.hasNext(); ) {
+                binder.bind(insert, row.next());
+                insert.addBatch();
+                if (++count % BATCH_SIZE == 0 || !row.hasNext()) {
+                    insert.executeBatch();
+                    connection.commit();
                 }
             }
         }
     }
 
-    /** Returns a generated order that can supply the unindexed columns of new rows. */
+    static void bindLineItem(PreparedStatement insert, long key, int line, long part, long quantity)
+            throws SQLException {
+        insert.setLong(1, key);
+        insert.setInt(2, line);
+        insert.setLong(3, part);
+        insert.setLong(4, quantity);
+    }
+
+    /** Returns a generated order that can supply the remaining columns of new rows. */
     Order template() {
         return generator.iterator().next();
     }
@@ -117,13 +199,13 @@ public final class Orders {
         return "INSERT INTO " + target.table() + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     }
 
-    /** Sets the parameters of {@link #insertSql}, taking the unindexed columns from {@code template}. */
+    /** Sets the parameters of {@link #insertSql}, taking the other columns from {@code template}. */
     static void bind(PreparedStatement insert, long key, OrderValues values, Order template) throws SQLException {
         insert.setLong(1, key);
         insert.setString(2, values.reference());
         insert.setLong(3, values.customer());
         insert.setString(4, String.valueOf(values.status()));
-        insert.setBigDecimal(5, BigDecimal.valueOf(template.getTotalPriceInCents(), 2));
+        insert.setBigDecimal(5, BigDecimal.valueOf(values.priceCents(), 2));
         insert.setDate(6, Date.valueOf(LocalDate.ofEpochDay(template.getOrderDate())));
         insert.setString(7, template.getOrderPriority());
         insert.setString(8, template.getClerk());

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  *
  * @param name the name shown in reports
  * @param url the JDBC URL
- * @param online whether to add {@code ONLINE} to {@code CREATE INDEX}
+ * @param online whether to add {@code ONLINE} to schema changes
  * @param keyType the SQL type of the primary key
  * @param uniqueViolation recognizes a duplicate key error
  */

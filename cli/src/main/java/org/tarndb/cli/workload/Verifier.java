@@ -1,5 +1,7 @@
 package org.tarndb.cli.workload;
 
+import java.util.Objects;
+import java.util.BitSet;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,9 +17,15 @@ public final class Verifier {
     /** The outcome of a check. The table is consistent if there are no problems. */
     public record Result(long rowsChecked, List<String> problems) {}
 
+    private static final int FETCH_ROWS = 10_000;
+
     private final Target target;
     private final Connection connection;
+    private final BitSet keys = new BitSet();
+
+    /** Filled only for checking indexes, so that a table without them may exceed the heap. */
     private final Map<Long, OrderValues> rows = new HashMap<>();
+
     private final List<String> problems = new ArrayList<>();
 
     private Verifier(Target target, Connection connection) {
@@ -33,7 +41,7 @@ public final class Verifier {
         try (Connection connection = target.connect()) {
             connection.setAutoCommit(false);
             Verifier verifier = new Verifier(target, connection);
-            verifier.checkRows(ledger);
+            verifier.checkRows(ledger, !indexes.isEmpty());
             for (OrderIndex index : indexes) {
                 verifier.checkIndex(index);
             }
@@ -41,22 +49,30 @@ public final class Verifier {
                 verifier.runCheckTable(indexes);
             }
             connection.rollback();
-            return new Result(verifier.rows.size(), verifier.problems);
+            return new Result(verifier.keys.cardinality(), verifier.problems);
         }
     }
 
-    private void checkRows(Ledger ledger) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(
-                        "SELECT o_orderkey, o_reference, o_custkey, o_orderstatus FROM " + target.table())) {
+    private void checkRows(Ledger ledger, boolean keepRows) throws SQLException {
+        Map<Long, Integer> lineItems = ledger.orders().hasLineItems() ? countLineItems() : new HashMap<>();
+        try (Statement statement = connection.createStatement()) {
+            statement.setFetchSize(FETCH_ROWS);
+            ResultSet result = statement.executeQuery(
+                    "SELECT o_orderkey, o_reference, o_custkey, o_orderstatus, o_totalprice FROM " + target.table());
             while (result.next()) {
                 long key = result.getLong(1);
                 OrderValues actual = new OrderValues(
                         result.getString(2),
                         result.getLong(3),
-                        result.getString(4).charAt(0));
-                if (rows.put(key, actual) != null) {
+                        result.getString(4).charAt(0),
+                        Math.round(100 * result.getDouble(5)),
+                        Objects.requireNonNullElse(lineItems.remove(key), 0));
+                if (keys.get(Math.toIntExact(key))) {
                     problems.add("order " + key + " appears twice");
+                }
+                keys.set((int) key);
+                if (keepRows) {
+                    rows.put(key, actual);
                 }
                 if (!ledger.allows(key, actual)) {
                     problems.add("order " + key + " has values " + actual + ", expected " + ledger.get(key));
@@ -64,8 +80,20 @@ public final class Verifier {
             }
         }
         ledger.keys()
-                .filter(key -> !rows.containsKey(key) && !ledger.allows(key, null))
+                .filter(key -> !keys.get((int) key) && !ledger.allows(key, null))
                 .forEach(key -> problems.add("order " + key + " is missing"));
+        lineItems.keySet().forEach(key -> problems.add("line items reference the missing order " + key));
+    }
+
+    private Map<Long, Integer> countLineItems() throws SQLException {
+        Map<Long, Integer> counts = new HashMap<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery("SELECT l_orderkey FROM " + Orders.LINE_ITEMS)) {
+            while (result.next()) {
+                counts.merge(result.getLong(1), 1, Integer::sum);
+            }
+        }
+        return counts;
     }
 
     private void checkIndex(OrderIndex index) throws SQLException {
@@ -99,7 +127,7 @@ public final class Verifier {
     }
 
     private void checkPlanUses(OrderIndex index) throws SQLException {
-        Object key = index.keyOf(new OrderValues(Orders.reference(1), 1, OrderValues.OPEN));
+        Object key = index.keyOf(new OrderValues(Orders.reference(1), 1, OrderValues.OPEN, 1, 0));
         String query = index.lookupSql(target).replace("?", key instanceof String ? "'" + key + "'" : key.toString());
         try (Statement statement = connection.createStatement();
                 ResultSet plan = statement.executeQuery("EXPLAIN " + query)) {
@@ -125,7 +153,7 @@ public final class Verifier {
                         ? rows.values().stream()
                                 .filter(OrderIndex.PARTIAL::includes)
                                 .count()
-                        : rows.size();
+                        : keys.cardinality();
                 if (result.getLong("entries") != expected) {
                     problems.add(object + " has " + result.getLong("entries") + " entries, expected " + expected);
                 }

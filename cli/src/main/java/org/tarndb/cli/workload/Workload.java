@@ -43,6 +43,7 @@ public final class Workload implements AutoCloseable {
     private final List<OrderWriter> writers = new ArrayList<>();
     private final List<OrderIndex> builtIndexes = new ArrayList<>();
     private boolean warmedUp;
+    private boolean migrated;
 
     /** Connects to the target and loads the table. */
     public Workload(Target target, WorkloadOptions options, Ledger ledger, @Nullable Faults faults, Console console)
@@ -77,6 +78,31 @@ public final class Workload implements AutoCloseable {
             results.add(measure(index.indexName(), progress -> createIndex(index, "", progress)));
         }
         return results;
+    }
+
+    /** Measures the {@link Migration} of an outdated schema. */
+    public RunResult migrate() throws SQLException, InterruptedException {
+        List<String> statements = Migration.statements(target, ledger.orders());
+        console.println("Migrating%s with %s", target.online() ? " online" : "", options.describeWriters());
+        statements.forEach(sql -> console.println("%s;", sql));
+        boolean unique = ledger.orders().hasLineItems();
+        return measure("migration", progress -> {
+            setUniqueIndexState(unique ? UniqueIndexState.BUILDING : UniqueIndexState.ABSENT);
+            for (String sql : statements) {
+                executeWithRetry(sql, progress);
+            }
+            migrated = true;
+            if (unique) {
+                builtIndexes.add(OrderIndex.UNIQUE);
+                setUniqueIndexState(UniqueIndexState.ACTIVE);
+            }
+        });
+    }
+
+    /** Changes an order without telling the ledger, so that the next verification must fail. */
+    public void tamper() throws SQLException {
+        target.execute("UPDATE " + target.table() + " SET o_totalprice = o_totalprice + 0.01 WHERE o_orderkey = "
+                + Orders.key(OrderWriter.READ_ONLY_INTERVAL, 0));
     }
 
     private RunResult buildOverDuplicates() throws SQLException, IOException, InterruptedException {
@@ -117,7 +143,7 @@ public final class Workload implements AutoCloseable {
                             .unwrap(JobWatcher.class)
                             .setJobListener(build -> progress.accept(build.rowsTotal() == 0 ? 0 : build.percent()));
                 }
-                statement.execute(sql);
+                statement.executeUpdate(sql);
                 return;
             } catch (SQLException e) {
                 if (!Target.isRollback(e)) {
@@ -162,7 +188,16 @@ public final class Workload implements AutoCloseable {
                 expectFailure,
                 statistics,
                 timing.faults(),
-                Verifier.verify(target, ledger, builtIndexes));
+                verify());
+    }
+
+    private Verifier.Result verify() throws SQLException {
+        Verifier.Result rows = Verifier.verify(target, ledger, builtIndexes);
+        List<String> problems = new ArrayList<>(rows.problems());
+        if (migrated) {
+            problems.addAll(Migration.verify(target, ledger.orders()));
+        }
+        return new Verifier.Result(rows.rowsChecked(), problems);
     }
 
     /** Lets the writers run for the specified time, and longer if the phase has not recorded a write yet. */

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LedgerTest {
     private static final Orders ORDERS = new Orders(0.001);
-    private static final OrderValues FIRST = new OrderValues("R1", 7, 'O');
-    private static final OrderValues SECOND = new OrderValues("R2", 8, 'F');
+    private static final OrderValues FIRST = new OrderValues("R1", 7, 'O', 100, 1);
+    private static final OrderValues SECOND = new OrderValues("R2", 8, 'F', 250, 0);
 
     @TempDir
     Path directory;

@@ -58,7 +58,7 @@ class VerifierTest {
     @Test
     void detectsLostInsert() throws Exception {
         long freeKey = Orders.key(5, 1);
-        ledger.begin(freeKey, new OrderValues("R1", 3, 'O'));
+        ledger.begin(freeKey, new OrderValues("R1", 3, 'O', 100, 0));
         ledger.commit(freeKey);
         assertProblems("order " + freeKey + " is missing");
     }
@@ -91,6 +91,24 @@ class VerifierTest {
         assertProblems();
         target.execute(DELETE_ORDER_5);
         assertProblems();
+    }
+
+    @Test
+    void detectsLostLineItemAndMissingMigration() throws Exception {
+        Orders orders = new Orders(0.001, Orders.Schema.OUTDATED_WITH_LINE_ITEMS);
+        orders.load(target);
+        target.execute("DELETE FROM tarn_demo.lineitem WHERE l_orderkey = 5 AND l_linenumber = 1");
+
+        List<String> problems = Verifier.verify(target, new Ledger(orders), List.of()).problems();
+        assertEquals(1, problems.size(), problems::toString);
+        assertTrue(problems.get(0).startsWith("order 5 has values"), problems::toString);
+        assertEquals(
+                List.of(
+                        "o_totalprice is not a decimal column",
+                        "no constraint rejects o_totalprice = 0",
+                        "no constraint rejects o_clerk = NULL",
+                        "o_orderkey or l_orderkey is not a bigint"),
+                Migration.verify(target, orders));
     }
 
     @Test

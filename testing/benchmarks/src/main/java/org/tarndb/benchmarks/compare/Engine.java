@@ -16,7 +16,8 @@ public enum Engine {
     HSQLDB("HSQLDB"),
     DERBY("Derby"),
     SQLITE("SQLite"),
-    DUCKDB("DuckDB");
+    DUCKDB("DuckDB"),
+    POSTGRESQL("PostgreSQL");
 
     /** The location and durability of a database. */
     public enum Storage {
@@ -86,6 +87,7 @@ public enum Engine {
                 "jdbc:sqlite:" + file + "?journal_mode=WAL&transaction_mode=IMMEDIATE&busy_timeout=600000"
                         + "&jdbc.get_generated_keys=false&synchronous=" + (memory ? "OFF" : sync ? "FULL" : "NORMAL");
             case DUCKDB -> "jdbc:duckdb:" + (memory ? ":memory:" + name : file) + ";threads=1";
+            case POSTGRESQL -> throw new IllegalStateException("PostgreSQL needs a server");
         };
     }
 
@@ -94,7 +96,7 @@ public enum Engine {
             case TARN, TARN_BLOCKING -> ";cache_size=" + megabytes + "MB";
             case H2 -> ";CACHE_SIZE=" + megabytes * 1024;
             case SQLITE -> "&cache_size=-" + megabytes * 1024;
-            case HSQLDB, DERBY, DUCKDB -> "";
+            case HSQLDB, DERBY, DUCKDB, POSTGRESQL -> "";
         };
     }
 
@@ -111,7 +113,7 @@ public enum Engine {
                     throw e;
                 }
             }
-        } else if (this != SQLITE && this != DUCKDB) {
+        } else if (this != SQLITE && this != DUCKDB && this != POSTGRESQL) {
             target.execute("SHUTDOWN");
         }
     }

@@ -2,6 +2,7 @@ package org.tarndb.benchmarks.compare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.tarndb.cli.workload.Target;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ import org.tarndb.cli.cluster.LocalCluster;
 import picocli.CommandLine.Option;
 
 /** A launcher for PostgreSQL's programs, with the option that locates them. */
-final class PostgresPrograms {
+public final class PostgresPrograms {
     private static final String PASSWORD = UUID.randomUUID().toString();
 
     @Option(
@@ -30,11 +31,21 @@ final class PostgresPrograms {
             "bin");
 
     /** A server process and its libpq address. */
-    record RunningServer(Process process, String address) implements Endpoint, AutoCloseable {
+    public record RunningServer(Process process, String address) implements Endpoint, AutoCloseable {
         @Override
         public Connection connect() throws SQLException {
+            return DriverManager.getConnection(url());
+        }
+
+        /** Returns the target for the workload driver. */
+        public Target target(boolean sync) {
+            String options = "&reWriteBatchedInserts=true&options=-csynchronous_commit%3D" + sync;
+            return new Target(Engine.POSTGRESQL.label(), url() + options, false);
+        }
+
+        private String url() {
             String user = URI.create(address).getUserInfo();
-            return DriverManager.getConnection("jdbc:" + address.replace(user + "@", ""), user, PASSWORD);
+            return "jdbc:" + address.replace(user + "@", "") + "?user=" + user + "&password=" + PASSWORD;
         }
 
         @Override
@@ -44,11 +55,11 @@ final class PostgresPrograms {
         }
     }
 
-    boolean areInstalled() {
+    public boolean areInstalled() {
         return Files.isExecutable(programs.resolve("pgbench"));
     }
 
-    RunningServer startPrimary(Path directory) throws IOException, InterruptedException {
+    public RunningServer startPrimary(Path directory) throws IOException, InterruptedException {
         Path password = Files.writeString(directory.resolveSibling("password"), PASSWORD);
         finish(start(
                 "initdb",

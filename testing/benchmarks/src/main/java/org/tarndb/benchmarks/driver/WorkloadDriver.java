@@ -1,5 +1,8 @@
 package org.tarndb.benchmarks.driver;
 
+import org.tarndb.cli.workload.Orders.Schema;
+import org.tarndb.benchmarks.compare.PostgresPrograms.RunningServer;
+import org.tarndb.benchmarks.compare.PostgresPrograms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -40,10 +43,11 @@ import picocli.CommandLine.Option;
             ServerBenchmarkCommand.class,
             SpringBootCommand.class
         },
-        description = "Measure write latency during an index build, a checkpoint or a publication.%n")
+        description = "Measure write latency during an index build, a migration, a checkpoint or a publication.%n")
 public final class WorkloadDriver extends BaseCommand {
     enum Operation {
         INDEX,
+        MIGRATION,
         CHECKPOINT,
         PUBLISH
     }
@@ -81,6 +85,9 @@ public final class WorkloadDriver extends BaseCommand {
     @Mixin
     WorkloadOptions options = new WorkloadOptions();
 
+    @Mixin
+    PostgresPrograms postgres = new PostgresPrograms();
+
     public static void main(String[] args) {
         System.exit(Commands.create(new WorkloadDriver()).execute(args));
     }
@@ -89,14 +96,20 @@ public final class WorkloadDriver extends BaseCommand {
     public Integer call() throws SQLException, IOException, InterruptedException {
         options.validate(this);
         require(!engines.contains(Engine.DUCKDB), "only \"tarn bench compare\" supports DuckDB");
+        require(
+                !engines.contains(Engine.POSTGRESQL) || postgres.areInstalled(),
+                "PostgreSQL is not installed; run testing/install-programs or use --programs");
+        require(
+                operation != Operation.MIGRATION || !engines.contains(Engine.DERBY),
+                "Derby cannot change the type of a column");
         requireOutputFile("--plot", plot);
         require(plot == null || options.writers > 0, "--plot requires at least one writer");
         require(
-                operation == Operation.INDEX || engines.stream().allMatch(Engine::isTarn),
+                operation == Operation.INDEX || operation == Operation.MIGRATION || engines.stream().allMatch(Engine::isTarn),
                 "only Tarn supports this --operation");
         require(operation != Operation.CHECKPOINT || onDisk, "--operation checkpoint requires --on-disk");
 
-        Orders orders = new Orders(options.scale);
+        Orders orders = new Orders(options.scale, operation == Operation.MIGRATION ? Schema.OUTDATED : Schema.CURRENT);
         List<RunResult> results = new ArrayList<>();
         for (Engine engine : engines) {
             for (int i = 0; i < warmups; i++) {
@@ -110,7 +123,11 @@ public final class WorkloadDriver extends BaseCommand {
         }
         int exitCode = Report.write(results, orders, options, console());
         if (plot != null) {
-            String statement = operation == Operation.INDEX ? "CREATE INDEX" : operation.name();
+            String statement = switch (operation) {
+                case INDEX -> "CREATE INDEX";
+                case MIGRATION -> "a migration that rewrites the table";
+                case CHECKPOINT, PUBLISH -> operation.name();
+            };
             String title = String.format(
                     Locale.ROOT,
                     "Write latency during %s (%,d rows, %s)",
@@ -123,8 +140,9 @@ public final class WorkloadDriver extends BaseCommand {
     }
 
     private List<RunResult> run(Engine engine, Orders orders) throws SQLException, IOException, InterruptedException {
-        try (TemporaryDirectory directory = TemporaryDirectory.create()) {
-            Target target = engine.createTarget(
+        try (TemporaryDirectory directory = TemporaryDirectory.create();
+                RunningServer server = engine == Engine.POSTGRESQL ? postgres.startPrimary(directory.path().resolve("db")) : null) {
+            Target target = server != null ? server.target(onDisk) : engine.createTarget(
                     directory.path(), onDisk ? Engine.Storage.SYNCED_FILE : Engine.Storage.MEMORY, 0);
             try (Workload workload = new Workload(target, options, new Ledger(orders), null, console())) {
                 // Collect now, so that the measurement does not include the GC work caused by loading the table.
@@ -136,6 +154,7 @@ public final class WorkloadDriver extends BaseCommand {
                         workload.buildIndexes(indexes.stream()
                                 .filter(index -> supports(engine, index))
                                 .toList());
+                    case MIGRATION -> List.of(workload.migrate());
                     case CHECKPOINT ->
                         List.of(workload.measure("checkpoint", progress -> target.execute("CHECKPOINT")));
                     case PUBLISH ->
@@ -150,6 +169,6 @@ public final class WorkloadDriver extends BaseCommand {
     }
 
     private static boolean supports(Engine engine, OrderIndex index) {
-        return engine.isTarn() || engine == Engine.SQLITE || index == OrderIndex.UNIQUE || index == OrderIndex.PLAIN;
+        return engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL || index == OrderIndex.UNIQUE || index == OrderIndex.PLAIN;
     }
 }

@@ -1,0 +1,83 @@
+package org.tarndb.cli.workload;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The schema change that the workload measures, in the dialect of each database. It widens the key of the orders,
+ * converts their price from floating point to decimal, which rewrites every row, and adds constraints.
+ */
+final class Migration {
+    private static final List<String> ACTIONS = List.of(
+            "ALTER COLUMN o_orderkey SET DATA TYPE BIGINT",
+            "ALTER COLUMN o_totalprice SET DATA TYPE DECIMAL(15, 2)",
+            "ALTER COLUMN o_clerk SET NOT NULL",
+            "ADD CONSTRAINT orders_price CHECK (o_totalprice > 0)");
+
+    private Migration() {}
+
+    /** Returns the statements, each of which is a transaction. With line items, the reference also becomes unique. */
+    static List<String> statements(Target target, Orders orders) {
+        String alter = "ALTER TABLE " + target.table();
+        if (target.url().startsWith("jdbc:sqlite:")) {
+            // SQLite cannot alter a column. Its manual prescribes this procedure.
+            return List.of("BEGIN IMMEDIATE; CREATE TABLE copy (" + Orders.columnsSql(target, false)
+                    + ", CHECK (o_totalprice > 0)); INSERT INTO copy SELECT * FROM orders; DROP TABLE orders;"
+                    + " ALTER TABLE copy RENAME TO orders; COMMIT");
+        }
+        if (!target.isTarn() && !target.url().startsWith("jdbc:postgresql:")) {
+            return ACTIONS.stream().map(action -> alter + " " + action).toList();
+        }
+        String actions = "\n  " + String.join(",\n  ", ACTIONS);
+        String online = target.online() ? " ONLINE" : "";
+        return orders.hasLineItems()
+                ? List.of(
+                        alter + actions + ",\n  ADD CONSTRAINT " + OrderIndex.UNIQUE.indexName()
+                                + " UNIQUE (o_reference)" + online,
+                        "ALTER TABLE " + Orders.LINE_ITEMS + "\n  ALTER COLUMN l_orderkey SET DATA TYPE BIGINT" + online)
+                : List.of(alter + actions + online);
+    }
+
+    /** Returns the ways in which the tables lack the new definition. Changes nothing. */
+    static List<String> verify(Target target, Orders orders) throws SQLException {
+        List<String> problems = new ArrayList<>();
+        try (Connection connection = target.connect();
+                Statement statement = connection.createStatement()) {
+            try (ResultSet price =
+                    statement.executeQuery("SELECT o_totalprice FROM " + target.table() + " WHERE 1 = 0")) {
+                if (!List.of(Types.DECIMAL, Types.NUMERIC).contains(price.getMetaData().getColumnType(1))) {
+                    problems.add("o_totalprice is not a decimal column");
+                }
+            }
+
+            connection.setAutoCommit(false);
+            String update = "UPDATE " + target.table() + " SET %s WHERE o_orderkey = " + Orders.key(OrderWriter.READ_ONLY_INTERVAL, 0);
+            for (String violation : List.of("o_totalprice = 0", "o_clerk = NULL")) {
+                if (isAccepted(statement, update.formatted(violation))) {
+                    problems.add("no constraint rejects " + violation);
+                }
+            }
+            // The foreign key carries the new value to the line items.
+            if (!isAccepted(statement, update.formatted("o_orderkey = " + Long.MAX_VALUE))) {
+                problems.add((orders.hasLineItems() ? "o_orderkey or l_orderkey" : "o_orderkey") + " is not a bigint");
+            }
+        }
+        return problems;
+    }
+
+    private static boolean isAccepted(Statement statement, String sql) throws SQLException {
+        try {
+            statement.executeUpdate(sql);
+            return true;
+        } catch (SQLException e) {
+            return false;
+        } finally {
+            statement.getConnection().rollback();
+        }
+    }
+}
