@@ -124,9 +124,9 @@ final class UniqueChecks {
             return null; // All rows are in the write set.
         }
         long indexId = added.index.index().id();
-        TableVersion data = database.table(added.table.id());
-        IndexVersion index = data == null ? null : data.index(indexId);
-        if (data == null || index == null) {
+        TableVersion data = transaction.changes().writeSet().baseIn(database, added.table.id());
+        IndexVersion index = data.index(indexId);
+        if (index == null) {
             return findIn(transaction.changes().builtIndexes().getOrDefault(indexId, SortedStore.empty()), added, own);
         }
 

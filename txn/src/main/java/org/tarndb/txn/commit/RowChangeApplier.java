@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -112,6 +113,9 @@ final class RowChangeApplier {
         private final @Nullable StoreEditor writtenKeys;
         private final List<AddedKey> uniqueKeys = new ArrayList<>(0);
 
+        /** The entries that a later change of another row may still have to vacate. */
+        private final List<EntryChange> postponed = new ArrayList<>(0);
+
         IndexUpdate(IndexEntries index) {
             IndexVersion found = before.index(index.index().id());
             if (found == null) {
@@ -136,9 +140,11 @@ final class RowChangeApplier {
             byte[] removed = change.removedKey();
             byte[] written = change.writtenKey();
             if (covered && removed != null) {
-                editor.delete(IndexEntries.join(removed, rowKey));
+                editor.delete(index.entryOf(removed, rowKey));
             }
-            if (covered && written != null) {
+            if (covered && written != null && !index.endsWithRowKey()) {
+                postponed.add(change);
+            } else if (covered && written != null) {
                 editor.change(IndexEntries.join(written, rowKey), change.replaces(), change.value());
             }
             if (writtenKeys != null && removed != null) {
@@ -154,6 +160,9 @@ final class RowChangeApplier {
 
         /** Checks the new keys against the index and against the keys written during its build. */
         IndexVersion finish() {
+            for (EntryChange change : postponed) {
+                editor.change(Objects.requireNonNull(change.writtenKey()), change.replaces(), change.value());
+            }
             SortedStore entries = editor.build();
             SortedStore written = writtenKeys == null ? version.writtenKeys() : writtenKeys.build();
             for (int i = 0; guard != null && i < uniqueKeys.size(); i++) {

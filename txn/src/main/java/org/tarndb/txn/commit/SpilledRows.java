@@ -185,7 +185,7 @@ final class SpilledRows {
                 byte[] row = rows.value();
                 EntryChange change = EntryChange.of(
                         index, rows.key(), oldRows.get(rows.key()), row == WriteSet.DELETED ? null : row, false);
-                if (change != null) {
+                if (change != null && (index.endsWithRowKey() || cursor.covers(rows.key()))) {
                     sorter.add(rows.key(), adjustment.apply(rows.key(), change));
                 }
             }
