@@ -13,11 +13,13 @@ import java.util.List;
  * converts their price from floating point to decimal, which rewrites every row, and adds constraints.
  */
 final class Migration {
+    static final String PRICE_CHECK = "orders_price";
+
     private static final List<String> ACTIONS = List.of(
             "ALTER COLUMN o_orderkey SET DATA TYPE BIGINT",
             "ALTER COLUMN o_totalprice SET DATA TYPE DECIMAL(15, 2)",
             "ALTER COLUMN o_clerk SET NOT NULL",
-            "ADD CONSTRAINT orders_price CHECK (o_totalprice > 0)");
+            "ADD CONSTRAINT " + PRICE_CHECK + " CHECK (o_totalprice > 0)");
 
     private Migration() {}
 
@@ -30,8 +32,12 @@ final class Migration {
                     + ", CHECK (o_totalprice > 0)); INSERT INTO copy SELECT * FROM orders; DROP TABLE orders;"
                     + " ALTER TABLE copy RENAME TO orders; COMMIT");
         }
-        if (!target.isTarn() && !target.url().startsWith("jdbc:postgresql:")) {
-            return ACTIONS.stream().map(action -> alter + " " + action).toList();
+        if (target.url().startsWith("jdbc:h2:")) {
+            // H2 loses the writes that commit while it copies a table, unless it pauses the other sessions.
+            List<String> statements = new ArrayList<>(List.of("SET EXCLUSIVE 1"));
+            ACTIONS.forEach(action -> statements.add(alter + " " + action));
+            statements.add("SET EXCLUSIVE 0");
+            return statements;
         }
         String actions = "\n  " + String.join(",\n  ", ACTIONS);
         String online = target.online() ? " ONLINE" : "";

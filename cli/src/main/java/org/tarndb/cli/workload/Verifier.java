@@ -144,11 +144,15 @@ public final class Verifier {
         int objects = 0;
         try (Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery("CHECK TABLE " + target.table())) {
-            for (; result.next(); objects++) {
+            while (result.next()) {
                 String object = result.getString("object");
                 if (!result.getString("status").equals("OK")) {
                     problems.add("CHECK TABLE failed for " + object + ": " + result.getString("status"));
                 }
+                if (object.contains(Migration.PRICE_CHECK)) {
+                    continue;
+                }
+                objects++;
                 long expected = object.contains(OrderIndex.PARTIAL.indexName())
                         ? rows.values().stream()
                                 .filter(OrderIndex.PARTIAL::includes)

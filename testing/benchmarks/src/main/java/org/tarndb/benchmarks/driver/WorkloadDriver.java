@@ -1,5 +1,6 @@
 package org.tarndb.benchmarks.driver;
 
+import java.util.Collections;
 import org.tarndb.cli.workload.Orders.Schema;
 import org.tarndb.benchmarks.compare.PostgresPrograms.RunningServer;
 import org.tarndb.benchmarks.compare.PostgresPrograms;
@@ -100,8 +101,8 @@ public final class WorkloadDriver extends BaseCommand {
                 !engines.contains(Engine.POSTGRESQL) || postgres.areInstalled(),
                 "PostgreSQL is not installed; run testing/install-programs or use --programs");
         require(
-                operation != Operation.MIGRATION || !engines.contains(Engine.DERBY),
-                "Derby cannot change the type of a column");
+                operation != Operation.MIGRATION || Collections.disjoint(engines, List.of(Engine.DERBY, Engine.HSQLDB)),
+                "--operation migration does not support Derby or HSQLDB");
         requireOutputFile("--plot", plot);
         require(plot == null || options.writers > 0, "--plot requires at least one writer");
         require(
@@ -109,6 +110,9 @@ public final class WorkloadDriver extends BaseCommand {
                 "only Tarn supports this --operation");
         require(operation != Operation.CHECKPOINT || onDisk, "--operation checkpoint requires --on-disk");
 
+        if (operation == Operation.MIGRATION) {
+            options.duplicates = 0.0; // A duplicate's open transaction would deadlock with H2's exclusive mode.
+        }
         Orders orders = new Orders(options.scale, operation == Operation.MIGRATION ? Schema.OUTDATED : Schema.CURRENT);
         List<RunResult> results = new ArrayList<>();
         for (Engine engine : engines) {

@@ -58,7 +58,7 @@ class WorkloadDriverTest {
                 "--engine=derby,h2 --on-disk",
                 "--operation=checkpoint --on-disk",
                 "--operation=publish",
-                "--operation=migration --engine=tarn,tarn_blocking,sqlite",
+                "--operation=migration --engine=tarn,tarn_blocking,h2,sqlite",
                 "--writers=0"
             })
     void supportsOptions(String args) {
