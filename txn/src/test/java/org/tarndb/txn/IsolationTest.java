@@ -576,7 +576,7 @@ class IsolationTest {
     void journalFailureDoesNotRollBackConfirmedStep() {
         db.load(1, 10);
         long last = db.database.confirmedVersion().csn();
-        db.database.pipeline().prepare((tip, guard) -> tip, null);
+        db.database.pipeline().prepare(tip -> tip, null);
         assertEquals(last + 1, db.database.confirmedVersion().csn());
         Transaction reader = db.begin();
         db.update(reader, 1, 11L);

@@ -31,7 +31,6 @@ import org.tarndb.txn.backup.Salvage;
 import org.tarndb.txn.check.DirectoryCheck;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.job.JobOptions;
@@ -62,7 +61,7 @@ class LaterReleaseTest {
             record.parts().get(0)[offset] = (byte) value;
             Preparation preparation = new Preparation() {
                 @Override
-                public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+                public DatabaseVersion applyTo(DatabaseVersion tip) {
                     return tip;
                 }
 

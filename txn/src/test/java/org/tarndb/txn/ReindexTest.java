@@ -33,7 +33,6 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
@@ -79,7 +78,7 @@ class ReindexTest {
                         .prepare(
                                 new Preparation() {
                                     @Override
-                                    public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+                                    public DatabaseVersion applyTo(DatabaseVersion tip) {
                                         IndexDef index = index(tip);
                                         TableVersion table = tip.table(index.tableId());
                                         assertTrue(table != null);

@@ -42,7 +42,6 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.index.SortSpace;
@@ -267,7 +266,7 @@ public final class Salvage {
     }
 
     private void drop(CatalogChange change) {
-        version = ChangeApplier.apply(version, Changes.ofCatalog(change), KeyGuard.NONE);
+        version = ChangeApplier.apply(version, Changes.ofCatalog(change));
     }
 
     private Report report() {

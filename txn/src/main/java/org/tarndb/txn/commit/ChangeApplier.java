@@ -25,15 +25,15 @@ import org.tarndb.txn.view.WriteSet;
 /** Applies a transaction's changes to a database version: truncations, then catalog changes, then row changes. */
 public final class ChangeApplier {
     private final Changes changes;
-    /** Null on a follower, which neither checks uniqueness nor builds indexes here. */
-    private final @Nullable KeyGuard guard;
+    /** A follower neither checks uniqueness nor builds indexes here. */
+    private final boolean follower;
 
     private final SortSpace sorts;
     private Runnable cancellationCheck = () -> {};
 
-    private ChangeApplier(Changes changes, @Nullable KeyGuard guard, SortSpace sorts) {
+    private ChangeApplier(Changes changes, boolean follower, SortSpace sorts) {
         this.changes = changes;
-        this.guard = guard;
+        this.follower = follower;
         this.sorts = sorts;
     }
 
@@ -42,8 +42,8 @@ public final class ChangeApplier {
      *
      * @throws TarnException UNIQUE_VIOLATION or SCHEMA_CHANGED
      */
-    public static DatabaseVersion apply(DatabaseVersion base, Changes changes, KeyGuard guard) {
-        return apply(base, changes, guard, SortSpace.HEAP);
+    public static DatabaseVersion apply(DatabaseVersion base, Changes changes) {
+        return apply(base, changes, SortSpace.HEAP);
     }
 
     /**
@@ -51,14 +51,14 @@ public final class ChangeApplier {
      *
      * @throws TarnException UNIQUE_VIOLATION, SCHEMA_CHANGED, DISK_FULL or IO_ERROR
      */
-    public static DatabaseVersion apply(DatabaseVersion base, Changes changes, KeyGuard guard, SortSpace sorts) {
-        return new ChangeApplier(changes, guard, sorts).applyTo(base, Map.of());
+    public static DatabaseVersion apply(DatabaseVersion base, Changes changes, SortSpace sorts) {
+        return new ChangeApplier(changes, false, sorts).applyTo(base, Map.of());
     }
 
     /** Applies the changes, using the reads that were made in advance for some tables. */
     static DatabaseVersion apply(
-            DatabaseVersion base, Changes changes, KeyGuard guard, Map<Long, PrefetchedRows> prefetched) {
-        return new ChangeApplier(changes, guard, SortSpace.HEAP).applyTo(base, prefetched);
+            DatabaseVersion base, Changes changes, Map<Long, PrefetchedRows> prefetched) {
+        return new ChangeApplier(changes, false, SortSpace.HEAP).applyTo(base, prefetched);
     }
 
     /**
@@ -66,7 +66,7 @@ public final class ChangeApplier {
      * uniqueness, because a local build that is ahead of the leader's can see duplicates that the leader has admitted.
      */
     public static DatabaseVersion replay(DatabaseVersion base, Changes changes, SortSpace sorts) {
-        return new ChangeApplier(changes, null, sorts).applyTo(base, Map.of());
+        return new ChangeApplier(changes, true, sorts).applyTo(base, Map.of());
     }
 
     /**
@@ -76,7 +76,7 @@ public final class ChangeApplier {
      */
     public static TableVersion preview(
             DatabaseVersion base, Changes changes, long tableId, SortSpace sorts, Runnable cancellationCheck) {
-        ChangeApplier applier = new ChangeApplier(changes, KeyGuard.NONE, sorts);
+        ChangeApplier applier = new ChangeApplier(changes, false, sorts);
         applier.cancellationCheck = cancellationCheck;
         TableDef table = Objects.requireNonNull(base.catalog().table(tableId));
         TableVersion stored = changes.writeSet().baseIn(base, tableId);
@@ -140,9 +140,9 @@ public final class ChangeApplier {
             throw TarnException.internal("table " + table + " is in the catalog but not in the version");
         }
         return rows.hasRuns()
-                ? new SpilledRows(table.id(), rows, guard != null, sorts, cancellationCheck).prepare(version)
+                ? new SpilledRows(table.id(), rows, !follower, sorts, cancellationCheck).prepare(version)
                 : version.withTable(
-                        table.id(), RowChangeApplier.apply(table, before, rows, builtIndexIds, guard, prefetched));
+                        table.id(), RowChangeApplier.apply(table, before, rows, builtIndexIds, !follower, prefetched));
     }
 
     static TarnException tableDroppedError() {
@@ -235,7 +235,7 @@ public final class ChangeApplier {
 
     /** Discards the position of a dropped or restarted sequence on a follower. A leader does so without a record. */
     private DatabaseVersion withoutReplacedCounter(DatabaseVersion version, @Nullable SchemaObject before) {
-        return guard == null
+        return follower
                         && before instanceof SequenceDef old
                         && !(version.catalog().object(old.id()) instanceof SequenceDef now
                                 && now.counterId() == old.counterId())
@@ -270,7 +270,7 @@ public final class ChangeApplier {
     private TableVersion activateIndex(DatabaseVersion version, IndexDef index) {
         TableVersion table = requireTable(version, index.tableId());
         IndexVersion building = table.index(index.id());
-        IndexVersion local = building != null && (building.isComplete() || guard == null)
+        IndexVersion local = building != null && (building.isComplete() || follower)
                 ? building
                 : build(version.catalog(), index, table);
         return index.isReplacement()
@@ -286,7 +286,7 @@ public final class ChangeApplier {
         if (built != null) {
             return new IndexVersion(index.id(), built, BuildCursor.END);
         }
-        if (guard == null) {
+        if (follower) {
             return IndexVersion.startBuild(index.id());
         }
         TableDef def = catalog.table(index.tableId());

@@ -125,7 +125,7 @@ final class ChangesPreparation implements Preparation {
     }
 
     private void prepareSpilled(DatabaseVersion tip) {
-        DatabaseVersion defined = ChangeApplier.apply(tip, changes.retainRows(tableId -> false), KeyGuard.NONE);
+        DatabaseVersion defined = ChangeApplier.apply(tip, changes.retainRows(tableId -> false));
         spilled.forEach(rows -> rows.prepare(defined));
     }
 
@@ -192,7 +192,7 @@ final class ChangesPreparation implements Preparation {
                         tip,
                         changes,
                         Math.max(REBASE_BUDGET, changes.writeSet().size()));
-        applied = rebased != null ? rebased : ChangeApplier.apply(tip, changes, KeyGuard.NONE);
+        applied = rebased != null ? rebased : ChangeApplier.apply(tip, changes);
         base = tip;
     }
 
@@ -240,10 +240,10 @@ final class ChangesPreparation implements Preparation {
     }
 
     @Override
-    public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+    public DatabaseVersion applyTo(DatabaseVersion tip) {
         requireNoLateForeignKeys(tip);
         validate(tip);
-        DatabaseVersion version = applyHeapChanges(tip, guard);
+        DatabaseVersion version = applyHeapChanges(tip);
         for (int i = 0; i < spilled.size(); i++) {
             version = spilled.get(i).applyTo(version, !lastRound);
             if (version == null) {
@@ -253,14 +253,14 @@ final class ChangesPreparation implements Preparation {
         return version;
     }
 
-    private DatabaseVersion applyHeapChanges(DatabaseVersion tip, KeyGuard guard) {
+    private DatabaseVersion applyHeapChanges(DatabaseVersion tip) {
         DatabaseVersion from = base;
         DatabaseVersion computed = applied;
         if (small || lastRound || from == null || computed == null) {
             if (!prefetched.isEmpty() && !prefetched.values().stream().allMatch(rows -> rows.appliesTo(tip))) {
                 throw new TipMovedException();
             }
-            return ChangeApplier.apply(tip, changes, guard, prefetched);
+            return ChangeApplier.apply(tip, changes, prefetched);
         }
         if (!mayReadRuns && writesRuns(tip, from)) {
             throw new TipMovedException();

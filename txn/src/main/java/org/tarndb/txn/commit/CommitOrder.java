@@ -115,10 +115,10 @@ final class CommitOrder {
 
     /** Prepares a commit at the end of the limbo. Propagates errors from the preparation and the journal. */
     PendingCommit add(
-            Preparation preparation, KeyGuard guard, Clock clock, LongUnaryOperator deadlines, boolean deferred) {
+            Preparation preparation, Clock clock, LongUnaryOperator deadlines, boolean deferred) {
         long nowNanos = clock.nanoTime();
         DatabaseVersion before = tip;
-        DatabaseVersion changed = preparation.applyTo(before, guard);
+        DatabaseVersion changed = preparation.applyTo(before);
         if (!preparation.isLocal()) {
             limit.check(before, changed);
         }

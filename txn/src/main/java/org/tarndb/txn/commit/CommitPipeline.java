@@ -164,7 +164,7 @@ public final class CommitPipeline implements Journal.Listener {
                 requireCurrentEpoch(transaction);
                 transaction.abortSignal().throwIfCancelled();
             }
-            PendingCommit commit = order.add(preparation, KeyGuard.NONE, clock, deadlines, transaction != null);
+            PendingCommit commit = order.add(preparation, clock, deadlines, transaction != null);
             if (transaction != null) {
                 transaction.setPendingDdl(List.of());
             }
@@ -255,7 +255,7 @@ public final class CommitPipeline implements Journal.Listener {
 
     private record LocalChange(UnaryOperator<DatabaseVersion> change) implements Preparation {
         @Override
-        public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+        public DatabaseVersion applyTo(DatabaseVersion tip) {
             return change.apply(tip);
         }
 

@@ -15,7 +15,7 @@ public interface Preparation {
      *
      * @throws org.tarndb.storage.error.TarnException if the change conflicts with the tip; nothing is prepared
      */
-    DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard);
+    DatabaseVersion applyTo(DatabaseVersion tip);
 
     /** Returns the journal record, or null if the commit only has to wait for earlier commits. */
     default @Nullable JournalRecord record() {

@@ -28,7 +28,7 @@ final class RowChangeApplier {
     private final TableVersion before;
     private final SortedStore changes;
     private final Set<Long> builtIndexIds;
-    private final @Nullable KeyGuard guard;
+    private final boolean checksUniqueness;
     private final @Nullable PrefetchedRows prefetched;
     private final List<IndexUpdate> indexes = new ArrayList<>();
 
@@ -37,13 +37,13 @@ final class RowChangeApplier {
             TableVersion before,
             SortedStore changes,
             Set<Long> builtIndexIds,
-            @Nullable KeyGuard guard,
+            boolean checksUniqueness,
             @Nullable PrefetchedRows prefetched) {
         this.table = table;
         this.before = before;
         this.changes = changes;
         this.builtIndexIds = builtIndexIds;
-        this.guard = guard;
+        this.checksUniqueness = checksUniqueness;
         this.prefetched = prefetched;
         for (IndexEntries index : table.entries()) {
             indexes.add(new IndexUpdate(index));
@@ -55,7 +55,6 @@ final class RowChangeApplier {
      *
      * @param changes the new row or {@link WriteSet#DELETED}, by row key
      * @param builtIndexIds the indexes built by the same transaction, whose expressions may fail for a replaced row
-     * @param guard null to skip all uniqueness checks
      * @param prefetched the reads made in advance, or null
      * @throws TarnException UNIQUE_VIOLATION
      */
@@ -64,9 +63,9 @@ final class RowChangeApplier {
             TableVersion before,
             SortedStore changes,
             Set<Long> builtIndexIds,
-            @Nullable KeyGuard guard,
+            boolean checksUniqueness,
             @Nullable PrefetchedRows prefetched) {
-        RowChangeApplier applier = new RowChangeApplier(table, before, changes, builtIndexIds, guard, prefetched);
+        RowChangeApplier applier = new RowChangeApplier(table, before, changes, builtIndexIds, checksUniqueness, prefetched);
         TableVersion after = before.withRows(applier.applyToRows());
         for (IndexUpdate index : applier.indexes) {
             after = after.withIndex(index.finish());
@@ -165,7 +164,7 @@ final class RowChangeApplier {
             }
             SortedStore entries = editor.build();
             SortedStore written = writtenKeys == null ? version.writtenKeys() : writtenKeys.build();
-            for (int i = 0; guard != null && i < uniqueKeys.size(); i++) {
+            for (int i = 0; checksUniqueness && i < uniqueKeys.size(); i++) {
                 AddedKey added = uniqueKeys.get(i);
                 byte[] holder = prefetched != null && prefetched.isUnused(version, added.key)
                         ? null

@@ -43,6 +43,10 @@ public final class IndexLoader implements AutoCloseable {
     private final SortMemory memory;
     private final EntrySorter sorter;
     private final StoreSpace target;
+
+    /** Replaces the sorter if the entries arrive in order. */
+    private final @Nullable StoreLoader presorted;
+
     private byte @Nullable [] lastRowKey;
     private long rowsRead;
     private long entriesRead;
@@ -63,7 +67,8 @@ public final class IndexLoader implements AutoCloseable {
         this.target = space.stores().space(index);
         this.withValues = index.hasValues();
         this.cancellationCheck = cancellationCheck;
-        this.memory = space.reserve(rows, sortBytes);
+        this.presorted = index.isSorted() ? target.loader() : null;
+        this.memory = space.reserve(index.isSorted() ? 0 : rows, sortBytes);
         try {
             this.sorter = new EntrySorter(
                     new SortOptions(memory.bytes(), space.files(), cancellationCheck, gate::onSpill), rows, withValues);
@@ -159,7 +164,11 @@ public final class IndexLoader implements AutoCloseable {
                 if (limitsKeys && writer.length() > StoreSpace.MAX_KEY_BYTES && changed.get(cursor.key()) == null) {
                     target.checkKeyLength(writer.length(), index.table().name().toString());
                 }
-                sorter.add(writer.buffer(), 0, writer.length(), withValues ? index.value(row) : null);
+                if (presorted != null) {
+                    presorted.add(writer.buffer(), 0, writer.length(), index.value(row));
+                } else {
+                    sorter.add(writer.buffer(), 0, writer.length(), withValues ? index.value(row) : null);
+                }
                 entriesRead++;
             }
         }
@@ -208,6 +217,9 @@ public final class IndexLoader implements AutoCloseable {
      * @throws TarnException DISK_FULL, IO_ERROR, or the cancellation error
      */
     public @Nullable SortedStore mergeInto(SortedStore existing, boolean unique) {
+        if (presorted != null) {
+            return existing == SortedStore.empty() ? presorted.build() : presorted.buildOver(existing);
+        }
         SortedEntries sorted = sorter.sort();
         boolean copy = !existing.hasRuns()
                 && (entriesRead > MAX_POINT_INSERTS || entriesRead >= existing.size() / MIN_SIZE_RATIO);
@@ -281,6 +293,9 @@ public final class IndexLoader implements AutoCloseable {
     public void close() {
         sorter.close();
         memory.close();
+        if (presorted != null) {
+            presorted.close();
+        }
     }
 
     /** An observer of sorted entries that polls for cancellation and detects adjacent duplicates. */

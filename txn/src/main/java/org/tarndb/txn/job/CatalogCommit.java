@@ -9,7 +9,6 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.ddl.CatalogChange;
 
@@ -41,12 +40,12 @@ final class CatalogCommit implements Preparation {
     }
 
     @Override
-    public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+    public DatabaseVersion applyTo(DatabaseVersion tip) {
         changes = Changes.NONE;
         for (CatalogChange change : changesForTip.apply(tip)) {
             changes = changes.with(change);
         }
-        return ChangeApplier.apply(tip, changes, guard);
+        return ChangeApplier.apply(tip, changes);
     }
 
     @Override

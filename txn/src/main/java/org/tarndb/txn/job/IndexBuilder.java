@@ -49,7 +49,6 @@ final class IndexBuilder {
     private final JobPacer pacer;
 
     private long stepRows;
-    private @Nullable KeyHints hints;
     /** The cursor at which the next step starts unless a step is rolled back. Null before the first step. */
     private @Nullable BuildCursor expectedCursor;
 
@@ -73,45 +72,14 @@ final class IndexBuilder {
         this.stepRows = options.stepRows();
     }
 
-    /** Lets writers find the unique keys beyond the build cursor. Returns early if the build is paused. */
-    void collectHints() {
-        try (Pin pin = sortSpace.stores().pin()) {
-            BuildState state = BuildState.find(pipeline.tip(), index);
-            if (state == null || state.index().isComplete() || !decidesUniqueness(state) || index.isReplacement()) {
-                return;
-            }
-            if (hints == null) {
-                hints = new KeyHints(state.rows().size(), sortBytes() / 2, sortSpace.memory());
-                pipeline.keyHints().put(index.id(), hints);
-            }
-            hints.collect(state.entries(), state.rows(), state.index().cursor(), () -> {
-                pacer.check();
-                return !pacer.isPaused();
-            });
-        }
-    }
-
-    void releaseHints() {
-        if (hints != null) {
-            pipeline.keyHints().remove(index.id(), hints);
-            hints.close();
-            hints = null;
-        }
-    }
-
-    /** Only the leader decides uniqueness, and only until the activation. */
-    private boolean decidesUniqueness(BuildState state) {
-        return index.unique() && pipeline.isLeader() && !state.isActive();
-    }
-
     /** Indexes the next range of rows and prepares a commit that advances the build cursor past them. */
-    StepOutcome step() {
+    StepOutcome step(long sortBytes) {
         try (Pin pin = sortSpace.stores().pin()) {
-            return pinnedStep();
+            return pinnedStep(sortBytes);
         }
     }
 
-    private StepOutcome pinnedStep() {
+    private StepOutcome pinnedStep(long sortBytes) {
         BuildState state = BuildState.find(pipeline.tip(), index);
         if (state == null) {
             return new StepOutcome.Dropped();
@@ -129,7 +97,8 @@ final class IndexBuilder {
                 state.rows().hasRuns() && !pacer.isOverdue()
                         ? Math.max(MIN_DURABLE_STEP_ROWS, total / DURABLE_STEPS + 1)
                         : total);
-        boolean unique = decidesUniqueness(state);
+        // Only the leader decides uniqueness, and only until the activation.
+        boolean unique = index.unique() && pipeline.isLeader() && !state.isActive();
         progress.setPhase(JobPhase.SCANNING);
         pacer.startScan(state.rowsCovered(), state.rows().size());
         BuildCursor end;
@@ -140,7 +109,7 @@ final class IndexBuilder {
                 state.remainingRows(),
                 Math.min(maxRows, total),
                 sortSpace,
-                sortBytes(),
+                sortBytes,
                 pacer,
                 pacer::check)) {
             end = loader.end();
@@ -174,12 +143,6 @@ final class IndexBuilder {
             progress.recordRestart();
         }
         expectedCursor = cursor;
-    }
-
-    private long sortBytes() {
-        long configured = pacer.settings().memoryBytes();
-        long bytes = configured == 0 ? options.sortMemoryBytes() : configured;
-        return hints == null ? bytes : Math.max(bytes / 2, bytes - hints.bytes());
     }
 
     private static Conflict conflict(IndexEntries entries, IndexLoader.Duplicate found) {

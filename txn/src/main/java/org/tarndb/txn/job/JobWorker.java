@@ -40,6 +40,7 @@ final class JobWorker implements Runnable {
     private final Env env;
     private final Job build;
     private final JobProgress progress;
+    private final JobHints hints;
     /** Canceled when the database closes. The build then stays in the catalog and resumes at the next open. */
     private final Cancellation shutdown;
     /** Canceled when the database closes or the build is canceled. */
@@ -51,6 +52,7 @@ final class JobWorker implements Runnable {
         this.env = context.env();
         this.build = build;
         this.progress = build.progress();
+        this.hints = new JobHints(pipeline, context.sorts(), build.pacer(), context.options());
         this.shutdown = shutdown;
         this.stop = build.pacer().cancellation();
     }
@@ -90,6 +92,7 @@ final class JobWorker implements Runnable {
             }
             return true;
         } catch (RuntimeException | Error cause) {
+            hints.close();
             TarnException e = asBuildError(cause);
             if (!pipeline.isReplicated() || stop.isCancelled() || !build.existsIn(pipeline.confirmed())) {
                 throw e;
@@ -127,21 +130,18 @@ final class JobWorker implements Runnable {
                 progress.setBuilt(index.id(), true);
             } else {
                 startTask(indexes.size() - i + build.target().foreignKeyIds().size());
-                buildIndex(index);
+                buildIndex(index, indexes);
             }
         }
+        hints.close();
     }
 
-    private void buildIndex(IndexDef index) {
+    private void buildIndex(IndexDef index, List<IndexDef> all) {
         IndexBuilder builder = new IndexBuilder(
                 pipeline, index, progress, context.options(), context.sorts(), env.clock(), build.pacer());
         progress.setPhase(JobPhase.SCANNING);
-        try {
-            while (!advance(builder, index)) {
-                stop.throwIfCancelled();
-            }
-        } finally {
-            builder.releaseHints();
+        while (!advance(builder, index, all)) {
+            stop.throwIfCancelled();
         }
     }
 
@@ -242,9 +242,9 @@ final class JobWorker implements Runnable {
     }
 
     /** Runs a step, or activates the index if it is complete. Returns true once the activation is confirmed. */
-    private boolean advance(IndexBuilder builder, IndexDef index) {
+    private boolean advance(IndexBuilder builder, IndexDef index, List<IndexDef> all) {
         build.pacer().awaitResume();
-        builder.collectHints();
+        hints.collect(all);
         StepOutcome outcome = step(builder, index);
         if (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(JobPhase.ACTIVATING);
@@ -288,11 +288,11 @@ final class JobWorker implements Runnable {
             progress.setBuilt(index.id(), false);
         }
         if (checkpointer == null || before == null) {
-            return builder.step();
+            return builder.step(hints.sortBytes());
         }
         build.pacer()
                 .limitScan(context.sorts().stores().space(before.table()).isOnDisk() ? SAVE_NANOS : MEMORY_SAVE_NANOS);
-        StepOutcome outcome = builder.step();
+        StepOutcome outcome = builder.step(hints.sortBytes());
         if (outcome instanceof StepOutcome.Prepared prepared
                 && !isCompleteIn(prepared.commit().version(), index)) {
             await(JobWait.Reason.CHECKPOINT, prepared.commit(), stop);

@@ -4,7 +4,6 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.Preparation;
 
 /**
@@ -76,7 +75,7 @@ final class StepCommit implements Preparation {
     }
 
     @Override
-    public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+    public DatabaseVersion applyTo(DatabaseVersion tip) {
         long start = clock.nanoTime();
         try {
             return install(tip, start);

@@ -11,7 +11,6 @@ import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.JournalEntry;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionId;
 
@@ -80,12 +79,12 @@ public final class Replay {
      */
     private DatabaseVersion recover(DatabaseVersion version, Changes changes) {
         try {
-            return ChangeApplier.apply(version, changes, KeyGuard.NONE, sorts);
+            return ChangeApplier.apply(version, changes, sorts);
         } catch (TarnException e) {
             if (e.code() != ErrorCode.UNIQUE_VIOLATION) {
                 throw e;
             }
-            return ChangeApplier.apply(version.withBuildsRestarted(), changes, KeyGuard.NONE, sorts);
+            return ChangeApplier.apply(version.withBuildsRestarted(), changes, sorts);
         }
     }
 

@@ -20,7 +20,6 @@ import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -371,7 +370,7 @@ public final class Sequences {
             SequencePosition position,
             @Nullable Set<Long> liveCounterIds) implements Preparation {
         @Override
-        public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+        public DatabaseVersion applyTo(DatabaseVersion tip) {
             DatabaseVersion version = tip.withSequencePosition(counterId, position);
             if (liveCounterIds == null) {
                 return version;

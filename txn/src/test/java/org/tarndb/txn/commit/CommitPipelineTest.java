@@ -104,7 +104,7 @@ class CommitPipelineTest {
         assertThrows(
                 IllegalStateException.class,
                 () -> pipeline.prepare(
-                        (tip, guard) -> {
+                        tip -> {
                             throw new IllegalStateException("injected");
                         },
                         null));

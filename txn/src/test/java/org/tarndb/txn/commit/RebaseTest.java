@@ -60,11 +60,11 @@ class RebaseTest {
 
     private static DatabaseVersion empty() {
         return ChangeApplier.apply(
-                DatabaseVersion.empty(), Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)), KeyGuard.NONE);
+                DatabaseVersion.empty(), Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)));
     }
 
     private static DatabaseVersion apply(DatabaseVersion version, WriteSet writeSet) {
-        return ChangeApplier.apply(version, Changes.ofRows(writeSet), KeyGuard.NONE);
+        return ChangeApplier.apply(version, Changes.ofRows(writeSet));
     }
 
     /** Returns random changes to even or odd keys. Write sets of different parity share no row or unique key. */
@@ -141,7 +141,7 @@ class RebaseTest {
         IndexDef late = new IndexDef(
                 9, "late", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING);
         DatabaseVersion registered =
-                ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.CreateIndex(late)), KeyGuard.NONE);
+                ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.CreateIndex(late)));
         assertNull(Rebase.onto(base, apply(base, own), registered, Changes.ofRows(own), 1_000));
         TableVersion table = registered.table(1);
         assertNotNull(table);
@@ -157,10 +157,9 @@ class RebaseTest {
                 .asReplacementFor(2);
         DatabaseVersion base = ChangeApplier.apply(
                 apply(empty(), put(WriteSet.EMPTY, 2, 5L)),
-                Changes.ofCatalog(new CatalogChange.CreateIndex(replacement)),
-                KeyGuard.NONE);
+                Changes.ofCatalog(new CatalogChange.CreateIndex(replacement)));
         DatabaseVersion tip = ChangeApplier.apply(
-                base, Changes.ofCatalog(new CatalogChange.ActivateIndex(replacement)), KeyGuard.NONE);
+                base, Changes.ofCatalog(new CatalogChange.ActivateIndex(replacement)));
         WriteSet own = put(WriteSet.EMPTY, 1, 7L);
         assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 1_000));
         assertNull(
@@ -174,7 +173,7 @@ class RebaseTest {
         IndexDef late =
                 new IndexDef(9, "late", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING);
         DatabaseVersion base =
-                ChangeApplier.apply(empty(), Changes.ofCatalog(new CatalogChange.CreateIndex(late)), KeyGuard.NONE);
+                ChangeApplier.apply(empty(), Changes.ofCatalog(new CatalogChange.CreateIndex(late)));
         WriteSet own = put(put(WriteSet.EMPTY, 1, 7L), 3, 8L);
         DatabaseVersion applied = apply(base, own);
         DatabaseVersion tip = apply(base, put(WriteSet.EMPTY, 2, 7L));

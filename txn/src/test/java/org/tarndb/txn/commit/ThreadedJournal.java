@@ -15,7 +15,7 @@ final class ThreadedJournal implements Journal {
     /** A journaled commit that only advances the CSN. */
     static final Preparation EMPTY_COMMIT = new Preparation() {
         @Override
-        public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+        public DatabaseVersion applyTo(DatabaseVersion tip) {
             return tip;
         }
 

@@ -137,6 +137,7 @@ class CancellationChecksTest {
     }
 
     private IndexBuilder builder(JobOptions options) {
+        sortBytes = options.sortMemoryBytes();
         SortSpace space = new SortSpace(SortFiles.in(files, Path.of("/db/tmp")), memory, StoreManager.HEAP);
         return new IndexBuilder(pipeline, INDEX, progress, options, space, new ManualClock(), pacer);
     }
@@ -148,7 +149,7 @@ class CancellationChecksTest {
     private void step(IndexBuilder builder) {
         pacer.checks.clear();
         progress.setPhase(JobPhase.SCANNING);
-        assertInstanceOf(StepOutcome.Prepared.class, builder.step());
+        assertInstanceOf(StepOutcome.Prepared.class, builder.step(sortBytes));
     }
 
     private void assertChecks(JobPhase phase, long rows) {

@@ -126,7 +126,7 @@ class CatchUpThrottleTest {
         assertTrue(
                 progress.latchHolds().longestNanos() <= SLICE_NANOS + 4 * CHANGE_NANOS,
                 "a hold may exceed a slice by at most one clock interval");
-        pipeline.prepare((tip, guard) -> tip, null); // Requires that the latch was released.
+        pipeline.prepare(tip -> tip, null); // Requires that the latch was released.
     }
 
     @Test

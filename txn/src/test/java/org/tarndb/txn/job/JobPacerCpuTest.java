@@ -40,7 +40,7 @@ class JobPacerCpuTest {
     }
 
     private void commit() {
-        pipeline.prepare((tip, guard) -> tip.withCsn(tip.csn() + 1), null);
+        pipeline.prepare(tip -> tip.withCsn(tip.csn() + 1), null);
     }
 
     /** Simulates work in 0.5 ms units and returns the fraction of the elapsed time spent working. */

@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectName;
@@ -33,7 +34,7 @@ public final class ManualBuild {
     private final ObjectName name;
     private final JobOptions options;
     private final DeterministicScheduler scheduler;
-    private @Nullable IndexBuilder hintOwner;
+    private @Nullable JobHints hints;
 
     public ManualBuild(TestDatabase db, ObjectName name, JobOptions options) {
         this.pipeline = db.pipeline();
@@ -58,21 +59,21 @@ public final class ManualBuild {
         }
         return index.isActive()
                 ? Outcome.COMPLETE
-                : toOutcome(builder(index, onCheck).step());
+                : toOutcome(builder(index, onCheck).step(options.sortMemoryBytes()));
     }
 
     /** Collects the hints of a unique index, which writers use until {@link #releaseHints}. */
     public void collectHints() {
         IndexDef index = pipeline.tip().catalog().index(name);
         if (index != null) {
-            hintOwner = builder(index, () -> {});
-            hintOwner.collectHints();
+            hints = new JobHints(pipeline, space, pacer(new JobProgress(), () -> {}), options);
+            hints.collect(List.of(index));
         }
     }
 
     public void releaseHints() {
-        if (hintOwner != null) {
-            hintOwner.releaseHints();
+        if (hints != null) {
+            hints.close();
         }
     }
 
@@ -85,15 +86,18 @@ public final class ManualBuild {
 
     private IndexBuilder builder(IndexDef index, Runnable onCheck) {
         JobProgress progress = new JobProgress();
+        return new IndexBuilder(pipeline, index, progress, options, space, scheduler, pacer(progress, onCheck));
+    }
+
+    private JobPacer pacer(JobProgress progress, Runnable onCheck) {
         Env env = new Env(FileSystem.local(), scheduler, scheduler, scheduler, Entropy.system());
-        JobPacer pacer = new JobPacer(env, pipeline, progress, Cancellation.never()) {
+        return new JobPacer(env, pipeline, progress, Cancellation.never()) {
             @Override
             long check(double minDutyCycle) {
                 onCheck.run();
                 return 0;
             }
         };
-        return new IndexBuilder(pipeline, index, progress, options, space, scheduler, pacer);
     }
 
     private static Outcome toOutcome(StepOutcome outcome) {

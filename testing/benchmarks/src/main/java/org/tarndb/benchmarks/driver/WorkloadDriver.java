@@ -129,7 +129,7 @@ public final class WorkloadDriver extends BaseCommand {
         if (plot != null) {
             String statement = switch (operation) {
                 case INDEX -> "CREATE INDEX";
-                case MIGRATION -> "a migration that rewrites the table";
+                case MIGRATION -> "a table rewrite";
                 case CHECKPOINT, PUBLISH -> operation.name();
             };
             String title = String.format(

@@ -1,0 +1,71 @@
+package org.tarndb.txn.job;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.index.KeyHints;
+import org.tarndb.txn.index.SortSpace;
+
+/** The hints of a job's unique indexes, which share half of the job's memory. Not thread-safe. */
+final class JobHints implements AutoCloseable {
+    private final CommitPipeline pipeline;
+    private final SortSpace space;
+    private final JobPacer pacer;
+    private final JobOptions options;
+    private final Map<Long, KeyHints> hints = new HashMap<>();
+
+    JobHints(CommitPipeline pipeline, SortSpace space, JobPacer pacer, JobOptions options) {
+        this.pipeline = pipeline;
+        this.space = space;
+        this.pacer = pacer;
+        this.options = options;
+    }
+
+    /** Lets writers find the unique keys beyond the build cursors. Returns early if the job is paused. */
+    void collect(List<IndexDef> indexes) {
+        // The index that a REINDEX replaces rejects all duplicates.
+        List<IndexDef> unique = indexes.stream()
+                .filter(index -> index.unique() && !index.isReplacement())
+                .toList();
+        for (IndexDef index : unique) {
+            try (Pin pin = space.stores().pin()) {
+                BuildState state = BuildState.find(pipeline.tip(), index);
+                if (state == null || state.index().isComplete() || state.isActive() || !pipeline.isLeader()) {
+                    continue;
+                }
+                KeyHints table = hints.computeIfAbsent(
+                        index.id(),
+                        id -> new KeyHints(state.rows().size(), memoryBytes() / 2 / unique.size(), space.memory()));
+                pipeline.keyHints().put(index.id(), table);
+                table.collect(state.entries(), state.rows(), state.index().cursor(), () -> {
+                    pacer.check();
+                    return !pacer.isPaused();
+                });
+            }
+        }
+    }
+
+    private long memoryBytes() {
+        long configured = pacer.settings().memoryBytes();
+        return configured == 0 ? options.sortMemoryBytes() : configured;
+    }
+
+    /** Returns the part of the job's memory that is left for sorting. */
+    long sortBytes() {
+        long hintBytes = hints.values().stream().mapToLong(KeyHints::bytes).sum();
+        return Math.max(memoryBytes() / 2, memoryBytes() - hintBytes);
+    }
+
+    /** Discards the hints. The next {@link #collect} starts over. */
+    @Override
+    public void close() {
+        hints.forEach((indexId, table) -> {
+            pipeline.keyHints().remove(indexId, table);
+            table.close();
+        });
+        hints.clear();
+    }
+}
