@@ -78,6 +78,7 @@ class CancellationChecksTest {
     private final JobProgress progress = new JobProgress();
     private final SimulatedFileSystem files = new SimulatedFileSystem();
     private final MemoryAccount memory = new MemoryAccount(256 << 20);
+    private long sortBytes;
     private final CountingPacer pacer = new CountingPacer();
 
     /** A pacer that counts cancellation checks by phase. */
