@@ -23,7 +23,6 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.statement.TransactionContext;
@@ -163,7 +162,7 @@ final class Filler {
         }
 
         @Override
-        public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+        public DatabaseVersion applyTo(DatabaseVersion tip) {
             TableDef table = tip.catalog().table(tableId);
             TableVersion data = tip.table(tableId);
             if (table == null || data == null || table.job(job.id()) == null) {
@@ -177,7 +176,7 @@ final class Filler {
                 }
             }
             changes = Changes.ofRows(unchanged.build());
-            return ChangeApplier.apply(tip, changes, guard);
+            return ChangeApplier.apply(tip, changes);
         }
 
         @Override
