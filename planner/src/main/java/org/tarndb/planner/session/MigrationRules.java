@@ -8,9 +8,6 @@ import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.scan.AsOf;
-import org.tarndb.planner.exec.scan.IndexOnlyScan;
-import org.tarndb.planner.exec.scan.IndexScan;
-import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
@@ -85,24 +82,15 @@ final class MigrationRules {
     /** @param limited whether a LIMIT stops reading the node's rows early */
     private void rejectScans(@Nullable Plan node, boolean limited) {
         if (node instanceof TableScan scan) {
-            rejectScan(scan, scan.table(), scan.bounds(), limited && scan.filter() == null);
-        } else if (node instanceof IndexScan scan) {
-            rejectScan(scan, scan.table(), scan.bounds(), limited && scan.filter() == null);
-        } else if (node instanceof IndexOnlyScan scan) {
-            rejectScan(scan, scan.table(), scan.bounds(), limited && scan.filter() == null);
+            boolean isLong = scan.bounds().isAll()
+                    ? blockedIds.contains(scan.table().id()) || view.statistics(scan.table()).estimate() > SMALL_TABLE_ROWS
+                    : scan.estimatedRows() > SMALL_TABLE_ROWS;
+            if (isLong && !(limited && scan.filter() == null)) {
+                throw DdlCommand.wouldBlock("It scans " + scan.table().describe() + " after a schema change in the same transaction.");
+            }
         } else if (node != null && !(node instanceof AsOf)) {
             boolean stops = node instanceof Limit limit ? limit.fetch() != null : limited && node instanceof Project;
             node.inputs().forEach(input -> rejectScans(input, stops));
-        }
-    }
-
-    private void rejectScan(Plan scan, TableDef table, KeyBounds bounds, boolean limited) {
-        boolean isLong = bounds.isAll()
-                ? blockedIds.contains(table.id()) || view.statistics(table).estimate() > SMALL_TABLE_ROWS
-                : scan.estimatedRows() > SMALL_TABLE_ROWS;
-        if (isLong && !limited) {
-            throw DdlCommand.wouldBlock(
-                    "It scans " + table.describe() + " after a schema change in the same transaction.");
         }
     }
 }

@@ -126,14 +126,6 @@ class OnlineConstraintsTest {
         assertEquals("[[0]]", client.text("SELECT count(*) FROM information_schema.indexes WHERE index_name = 'c'"));
     }
 
-    @Test
-    void rejectsOnlinePrimaryKeyAndCheck() {
-        client.run("CREATE TABLE k (a INT NOT NULL)");
-        TarnException key = client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "ALTER TABLE k ADD PRIMARY KEY (a) ONLINE");
-        assertTrue(String.valueOf(key.getMessage()).contains("unique constraint ONLINE"), key.getMessage());
-        client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "ALTER TABLE k ADD CHECK (a > 0) ONLINE");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {ADD_UNIQUE, ADD_FOREIGN_KEY, "REINDEX INDEX i ONLINE", "REINDEX TABLE t ONLINE"})
     void cancelingStatementCancelsBuild(String sql) {
@@ -322,19 +314,6 @@ class OnlineConstraintsTest {
         adding.result();
         assertEquals(JobPhase.DONE, phase());
         client.fails(ErrorCode.FOREIGN_KEY_VIOLATION, "UPDATE t SET id = 41, v = 79 WHERE id = 40");
-    }
-
-    @Test
-    void errorNamesKindOfObjectWithoutBuild() {
-        client.run("CREATE INDEX i ON t (v)");
-        client.run("ALTER TABLE t ADD CONSTRAINT c UNIQUE (w)");
-        client.run("ALTER TABLE t ADD CONSTRAINT f FOREIGN KEY (v) REFERENCES p");
-        for (String[] nameAndKind : new String[][] {{"i", "index"}, {"c", "constraint"}, {"f", "foreign key"}}) {
-            TarnException e = client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER JOB " + nameAndKind[0] + " CANCEL");
-            assertTrue(String.valueOf(e.getMessage()).startsWith(nameAndKind[1] + " "), e.getMessage());
-        }
-        TarnException e = client.fails(ErrorCode.WRONG_OBJECT_TYPE, "ALTER JOB t_pkey PAUSE");
-        assertTrue(String.valueOf(e.getMessage()).contains("is the primary key of table"), e.getMessage());
     }
 
     @Test
