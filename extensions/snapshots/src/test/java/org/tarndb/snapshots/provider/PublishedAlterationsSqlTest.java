@@ -2,6 +2,7 @@ package org.tarndb.snapshots.provider;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Test;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;

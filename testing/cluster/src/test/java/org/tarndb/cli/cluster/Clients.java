@@ -60,14 +60,17 @@ final class Clients implements AutoCloseable {
             action.run();
         } catch (SQLException e) {
             counts.merge(String.valueOf(e.getSQLState()), 1, Integer::sum);
-            if (!Writers.isFailover(e)
-                    && !EXPECTED.contains(String.valueOf(e.getSQLState()))
+            if (!isExpected(e)
                     && !(damageExpected && "XX001".equals(e.getSQLState()))) {
                 failure = e;
             }
         } catch (Exception | AssertionError e) {
             failure = e;
         }
+    }
+
+    static boolean isExpected(SQLException error) {
+        return Writers.isFailover(error) || EXPECTED.contains(String.valueOf(error.getSQLState()));
     }
 
     private static Connection connect(LocalNode node) throws SQLException {

@@ -22,9 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.cli.cluster.Nemesis.Fault;
 
 /**
- * A test in the style of Jepsen. Each round starts index builds, injects one fault into three server processes under
- * load, and compares the nodes. The system properties {@code rounds}, {@code seed} and {@code faults} (a comma-separated list) select the
- * faults; the seed does not fix the timing. A failed run keeps the nodes' files and output.
+ * A test in the style of Jepsen. Each round starts index builds and online changes of tables, injects one fault into
+ * three server processes under load, and compares the nodes. The system properties {@code rounds}, {@code seed} and
+ * {@code faults} (a comma-separated list) select the faults;
+ * the seed does not fix the timing. A failed run keeps the nodes' files and output.
  */
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
@@ -82,6 +83,7 @@ class FaultToleranceTest {
         LocalCluster cluster = nemesis.cluster();
         Fault fault = chooseFault(round);
         Bank.startBuilds(cluster, random);
+        Migrations migrations = new Migrations(cluster, random, round);
         LocalNode leader = cluster.leader();
         LocalNode victim = round < SHORT_RUN.size() || random.nextInt(3) > 0
                 ? leader
@@ -91,6 +93,7 @@ class FaultToleranceTest {
         cluster.start();
         LocalCluster.Condition progress = nemesis.clients().progress();
         Bank.awaitBuilds(cluster);
+        migrations.await(false);
         cluster.await("commits after the repair", progress);
         nemesis.clients().whilePaused(() -> {
             lists.resolveOutcomes(cluster);
