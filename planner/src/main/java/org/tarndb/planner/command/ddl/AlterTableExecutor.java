@@ -214,6 +214,7 @@ final class AlterTableExecutor {
                     conversion.isReproducible()
                             ? ddl.store(source, table.name(), current, names).text()
                             : null,
+                    false,
                     ddl.lockType(column).domain());
         }
         alter(new TableAlteration.ChangeType(

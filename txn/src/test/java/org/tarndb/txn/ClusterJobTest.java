@@ -1,0 +1,375 @@
+package org.tarndb.txn;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.EnumSet;
+import org.tarndb.storage.testkit.Actor;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.SequenceOptions;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.Sweep;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.SimulatedCluster.Node;
+import org.tarndb.txn.ddl.TableAlteration;
+import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.VersionReadView;
+
+/** Runs {@linkplain Alteration changes} as jobs on three nodes, with a writer whose acknowledged rows must survive. */
+@OnBothEngines
+@Tag("both-tiers")
+class ClusterJobTest {
+    private static final int ROWS = 6;
+    private static final ObjectName SEQUENCE = new ObjectName("public", "S");
+
+    /** A row as it was written, in the old or in the new definition. */
+    private record Write(List<@Nullable Long> values, boolean isNew) {}
+
+    private final Map<Long, Write> writes = new HashMap<>();
+    private final Map<Long, Call<?>> outcomes = new HashMap<>();
+    private SimulatedCluster cluster = new SimulatedCluster(JobOptions.DEFAULT.withStepRows(2));
+    private List<Alteration> changes = List.of();
+
+    /** Whether the change also adds a serial column as the new primary key. */
+    private boolean addsSerial;
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private void load(List<Alteration> newChanges, boolean serial) {
+        if (!writes.isEmpty()) {
+            cluster.close();
+            cluster = new SimulatedCluster(JobOptions.DEFAULT.withStepRows(2));
+        }
+        writes.clear();
+        outcomes.clear();
+        changes = newChanges;
+        addsSerial = serial;
+        cluster.write((db, transaction) -> transaction.execute("CREATE", Cancellation.never(), scope -> {
+            scope.schema().drop(List.of(ObjectAddress.of(db.table())), false);
+            scope.schema().createTable(Alteration.TABLE);
+            TableDef parent = scope.schema()
+                    .createTable(new TableSpec(
+                            Alteration.PARENT, List.of(Alteration.column("K", false)), List.of(0), "P_PKEY", List.of()));
+            LongStream.range(0, Alteration.B_LIMIT)
+                    .forEach(key -> scope.rows().insert(parent, parent.layout().encode(new Object[] {key})));
+            return 0;
+        }));
+        for (int i = 0; i < ROWS; i++) {
+            insert();
+        }
+        cluster.replicate();
+    }
+
+    private Call<?> transact(Consumer<Transaction> body) {
+        Node node = cluster.leader();
+        return node.client(() -> {
+            Transaction transaction =
+                    node.db.database.begin(IsolationLevel.READ_COMMITTED, false, new JobModelTest.Evaluator());
+            try {
+                body.accept(transaction);
+                transaction.commit();
+            } finally {
+                transaction.rollback();
+            }
+        });
+    }
+
+    private void insert() {
+        long id = outcomes.size();
+        Database database = cluster.leader().db.database;
+        outcomes.put(id, transact(transaction -> transaction.execute("INSERT", Cancellation.never(), scope -> {
+            TableDef table = Objects.requireNonNull(scope.view().catalog().table(TestDatabase.T));
+            scope.lockTarget(table, SearchPath.DEFAULT);
+            boolean isNew = table.completedJobId() != 0;
+            List<@Nullable Long> old = Arrays.asList(id, 3 * id, 1 + id % 40, 4 * id);
+            List<@Nullable Long> values = new ArrayList<>(isNew ? convert(old) : old);
+            writes.put(id, new Write(List.copyOf(values), isNew));
+            if (isNew && addsSerial) {
+                SequenceDef sequence = (SequenceDef) scope.view().catalog().object(SEQUENCE);
+                values.add(database.sequences().next(Objects.requireNonNull(sequence), Cancellation.never()));
+            }
+            scope.rows().insert(table, table.layout().encode(values.toArray()));
+            return 0;
+        })));
+    }
+
+    private List<@Nullable Long> convert(List<@Nullable Long> old) {
+        List<@Nullable Long> values = old;
+        for (Alteration change : changes) {
+            values = Objects.requireNonNull(change.convert(values));
+        }
+        return values;
+    }
+
+    private Call<?> migrate(boolean provisional) {
+        StatementBody<?> ddl = scope -> {
+            changes.forEach(change -> change.apply(scope.schema()));
+            if (addsSerial) {
+                SequenceOptions options = new SequenceOptions(SqlType.INTEGER, 1, 1, 1, Integer.MAX_VALUE, 1, false);
+                SequenceDef sequence = scope.schema().createObject(id -> new SequenceDef(id, SEQUENCE, options, null, id, 1));
+                scope.schema().lock(sequence);
+                TableDef table = Alteration.fill(scope.schema(), "G", "nextval");
+                table = scope.schema()
+                        .alterTable(table, new TableAlteration.ChangePrimaryKey(List.of(), table.primaryKeyName()));
+                scope.schema()
+                        .alterTable(table, new TableAlteration.ChangePrimaryKey(List.of(table.ordinalOf("G")), "T_G"));
+            }
+            return 0;
+        };
+        return transact(transaction -> {
+            if (provisional) {
+                transaction.executeProvisional("ALTER", Cancellation.never(), JobSettings.DEFAULT, status -> {}, ddl);
+            } else {
+                assertNotNull(transaction.startJob("ALTER", Cancellation.never(), JobSettings.DEFAULT, ddl));
+            }
+        });
+    }
+
+    private static TableDef table(Node node) {
+        return Objects.requireNonNull(node.db.database.confirmedVersion().catalog().table(TestDatabase.T));
+    }
+
+    private static List<JobStatus> statuses(Node node) {
+        return node.db.database.jobs().statuses();
+    }
+
+    private static String describeJobs(Node node) {
+        return node.name + statuses(node).stream().map(job -> job.kind() + " " + job.phase() + " " + job.error()).toList();
+    }
+
+    private static void tick(Node node) {
+        node.db.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(110));
+        node.db.scheduler.runUntilIdle();
+    }
+
+    /** Commits one log entry, and lets each node poll once. */
+    private void round() {
+        cluster.append();
+        cluster.commit();
+        cluster.nodes.forEach(Node::catchUp);
+        cluster.nodes.forEach(ClusterJobTest::tick);
+    }
+
+    private static Map<Long, List<@Nullable Long>> rows(Node node) {
+        DatabaseVersion version = node.db.database.confirmedVersion();
+        TableDef table = table(node);
+        Map<Long, List<@Nullable Long>> rows = new TreeMap<>();
+        for (RowCursor cursor = VersionReadView.of(version).table(table).scan(KeyRange.all(), false); cursor.next(); ) {
+            List<@Nullable Long> values = Arrays.stream(table.layout().decode(cursor.row()))
+                    .map(Long.class::cast)
+                    .collect(Collectors.toList());
+            assertEquals(null, rows.put(values.get(Alteration.ID), values));
+        }
+        return rows;
+    }
+
+    /** Lets all jobs end, checks every node against the writes, and returns whether the change has taken effect. */
+    private boolean finish() {
+        for (int idle = 0, i = 0; idle < 3; i++) {
+            assertTrue(i < 200, () -> cluster.nodes.stream().map(ClusterJobTest::describeJobs).toList().toString());
+            round();
+            cluster.replicate();
+            idle = cluster.nodes.stream().flatMap(node -> statuses(node).stream()).allMatch(JobStatus::isEnded)
+                    ? idle + 1
+                    : 0;
+        }
+        insert();
+        cluster.replicate();
+        outcomes.get(outcomes.size() - 1L).result();
+        boolean changed = table(cluster.leader()).completedJobId() != 0;
+        Map<Long, List<@Nullable Long>> rows = rows(cluster.leader());
+        outcomes.forEach((id, call) -> {
+            if (call.isDone() && call.failure() == null) {
+                assertTrue(rows.containsKey(id), () -> "row " + id + " was acknowledged");
+            } else if (call.isDone() && call.failure() instanceof TarnException e) {
+                assertTrue(e.code().sqlState().matches("(08|25|40|55|57).*"), e::toString);
+                assertTrue(e.code() == ErrorCode.OUTCOME_UNKNOWN || !rows.containsKey(id), e::toString);
+            }
+        });
+        rows.forEach((id, values) -> {
+            Write write = writes.get(id);
+            assertEquals(
+                    changed && !write.isNew ? convert(write.values) : write.values,
+                    changed && addsSerial ? values.subList(0, values.size() - 1) : values);
+        });
+        for (Node node : cluster.nodes) {
+            assertEquals(rows, rows(node), node.name);
+            assertEquals(List.of(), table(node).jobs(), node.name);
+            assertFalse(node.db.database.confirmedVersion().hasIncompleteIndexes(), node.name);
+            node.db.checkInvariants();
+            node.db.checkNoLeaks();
+        }
+        return changed;
+    }
+
+    private static void holdJobs(Node node) {
+        node.db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+    }
+
+    @Test
+    void cutsOverOnceMajorityHasFinished() {
+        // Only the leader validates a foreign key, so the followers have nothing to finish.
+        for (Alteration change : EnumSet.complementOf(EnumSet.of(Alteration.REFERENCE_B))) {
+            load(List.of(change), change == Alteration.FILL_F);
+            holdJobs(cluster.nodes.get(1));
+            holdJobs(cluster.nodes.get(2));
+            migrate(false);
+            cluster.settle();
+            cluster.settle();
+            assertEquals(0, table(cluster.leader()).completedJobId(), change::toString);
+
+            cluster.nodes.forEach(node -> node.db.scheduler.holdFutureActors(name -> false));
+            Node slow = cluster.nodes.get(2);
+            Actor slowJob = slow.db.scheduler.background("tarn-build");
+            cluster.nodes.get(1).db.scheduler.background("tarn-build").release();
+            for (int i = 0; i < 40; i++) {
+                insert();
+                round();
+            }
+            cluster.replicate();
+            assertTrue(table(slow).completedJobId() != 0, change::toString);
+            assertEquals(rows(cluster.leader()), rows(slow), change::toString);
+            slowJob.release();
+            assertTrue(finish());
+            for (Node node : cluster.nodes) {
+                assertEquals(JobPhase.DONE, statuses(node).get(0).phase(), () -> change + ": " + describeJobs(node));
+            }
+        }
+    }
+
+    @Test
+    void continuesAfterLeaderChangeAtEveryLogEntry() {
+        changeLeaderAtEveryEntry(false);
+    }
+
+    @Test
+    void removesProvisionalJobAfterLeaderChangeAtEveryLogEntry() {
+        changeLeaderAtEveryEntry(true);
+    }
+
+    private void changeLeaderAtEveryEntry(boolean provisional) {
+        for (int rounds = 0; ; rounds += Sweep.count(3, 1)) {
+            load(List.of(Alteration.GENERATE_D, Alteration.CHECK_B, Alteration.REFERENCE_B), true);
+            Call<?> migration = migrate(provisional);
+            for (int i = 0; i < rounds; i++) {
+                round();
+            }
+            if (table(cluster.leader()).completedJobId() != 0) {
+                assertTrue(rounds > 5);
+                finish();
+                return;
+            }
+            boolean registered = !table(cluster.leader()).jobs().isEmpty();
+            insert();
+            cluster.leader().stepDown();
+            cluster.elect(rounds % 3);
+            assertEquals(registered && !provisional, finish(), "after " + rounds + " entries");
+            assertEquals(registered && !provisional, migration.failure() == null);
+        }
+    }
+
+    @Test
+    void survivesRandomFaults() {
+        Long only = Long.getLong("seed");
+        for (long i = 0; i < (only == null ? Sweep.count(8, 100) : 1); i++) {
+            long seed = only == null ? Sweep.seed() + i : only;
+            try {
+                runRandomFaults(new Random(seed * 7919 + 13));
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("-Dseed=" + seed + " " + changes + ", serial " + addsSerial + ": " + e, e);
+            }
+        }
+    }
+
+    private void runRandomFaults(Random random) {
+        Set<Alteration> picked = new TreeSet<>();
+        random.ints(1 + random.nextInt(3), 0, Alteration.values().length)
+                .forEach(i -> picked.add(Alteration.values()[i]));
+        if (picked.contains(Alteration.DIVIDE_B)) {
+            picked.remove(Alteration.REFERENCE_B);
+        }
+        load(List.copyOf(picked), random.nextInt(3) == 0);
+        boolean provisional = random.nextInt(4) == 0;
+        Call<?> migration = migrate(provisional);
+        for (int i = 0; i < 120; i++) {
+            migration.failure();
+            outcomes.values().forEach(Call::failure);
+            int index = random.nextInt(3);
+            Node node = cluster.nodes.get(index);
+            switch (random.nextInt(provisional ? 40 : 24)) {
+                case 0, 1, 2 -> insert();
+                case 3, 4, 5 -> cluster.append();
+                case 6, 7, 8 -> cluster.commit();
+                case 9, 10, 11 -> node.catchUp();
+                case 12, 13, 14 -> tick(node);
+                case 15 -> {
+                    Call<?> checkpoint = node.client(node.replica()::checkpoint);
+                    tick(node); // It may have to wait for a job's own checkpoint.
+                    checkpoint.result();
+                }
+                case 16 -> {
+                    if (node != cluster.leader()) {
+                        node.copyFrom(cluster.leader(), chunk -> chunk);
+                    }
+                }
+                case 17 -> {
+                    if (node != cluster.leader()) {
+                        cluster.crash(index, random.nextLong());
+                    }
+                }
+                case 18 -> {
+                    if (random.nextBoolean()) {
+                        cluster.crash(cluster.nodes.indexOf(cluster.leader()), random.nextLong());
+                    } else {
+                        cluster.leader().stepDown();
+                    }
+                    if (random.nextBoolean()) {
+                        cluster.truncate();
+                    }
+                    cluster.elect(index);
+                }
+                default -> round();
+            }
+        }
+        boolean changed = finish();
+        assertTrue(migration.failure() != null || !migration.isDone() || changed, "the change was acknowledged");
+    }
+}
