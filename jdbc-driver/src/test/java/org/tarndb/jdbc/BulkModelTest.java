@@ -74,7 +74,7 @@ class BulkModelTest {
                 assertEquals("0", run(model, SCHEMA));
                 run(actual, SCHEMA);
                 Random random = new Random(seed);
-                for (int i = 0; i < 30; i++) {
+                for (int i = 0; i < Sweep.count(15, 30); i++) {
                     for (String sql : transaction(random)) {
                         assertEquals(
                                 runOnModel(model, sql),

@@ -69,7 +69,8 @@ class ArchiveIT {
         builder.environment()
                 .put(
                         "TARN_JAVA_OPTS",
-                        "-XX:TieredStopAtLevel=1 --limit-modules=java.se,jdk.management,jdk.unsupported");
+                        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
+                                + " --limit-modules=java.se,jdk.management,jdk.unsupported");
         Process process =
                 builder.directory(directory.toFile()).redirectErrorStream(true).start();
         process.getOutputStream().close();

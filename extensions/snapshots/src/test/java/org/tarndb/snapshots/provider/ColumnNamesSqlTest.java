@@ -5,19 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.snapshots.testkit.SqlClient;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Tests predicates on columns whose names contain characters that are special in Parquet, Iceberg or paths. */
 class ColumnNamesSqlTest {
     @TempDir
     Path directory;
 
+    static List<String> names() {
+        return Sweep.sample(List.of("a.b", "é.z", ".", "a.", ".a", "a b", "a/b", "a\"\"b", "日本"), 3);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"a.b", "é.z", ".", "a.", ".a", "a b", "a/b", "a\"\"b", "日本"})
+    @MethodSource("names")
+    @Tag("both-tiers")
     void filtersOnColumnWithSpecialCharacters(String name) throws SQLException {
         String column = "\"" + name + "\"";
         try (SqlClient sql = new SqlClient()) {

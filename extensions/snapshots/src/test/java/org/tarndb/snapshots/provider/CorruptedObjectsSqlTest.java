@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +37,7 @@ import org.tarndb.storage.testkit.Sweep;
  * becomes the latest.
  */
 class CorruptedObjectsSqlTest {
-    private static final int FLIPS = Integer.getInteger("tarn.test.flips", 2);
+    private static final int FLIPS = Integer.getInteger("tarn.test.flips", Sweep.count(1, 2));
 
     @TempDir
     Path directory;
@@ -121,6 +122,7 @@ class CorruptedObjectsSqlTest {
         "directory, metadata/v3\\.metadata\\.json",
         "directory, metadata/v[12]\\.metadata\\.json",
     })
+    @Tag("both-tiers")
     void reportsCorruptionWithObjectName(String store, String kind) throws IOException, SQLException {
         publish(store);
         List<Path> objects = sampleObjects(kind);

@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.snapshots.testkit.SqlClient;
+import org.tarndb.storage.testkit.Sweep;
 
 /** Tests predicates on old versions after their columns were renamed, dropped or retyped. */
 class EarlierVersionsSqlTest {
@@ -27,22 +29,27 @@ class EarlierVersionsSqlTest {
     @TempDir
     Path directory;
 
+    static List<String> alterations() {
+        return Sweep.sample(
+                List.of(
+                        "ALTER TABLE t RENAME COLUMN price TO former; ALTER TABLE t RENAME COLUMN net TO price;"
+                                + " ALTER TABLE t RENAME COLUMN former TO net",
+                        "ALTER TABLE t RENAME COLUMN price TO former; ALTER TABLE t RENAME COLUMN net TO price",
+                        "ALTER TABLE t RENAME COLUMN price TO a; ALTER TABLE t RENAME COLUMN tag TO price",
+                        "ALTER TABLE t DROP COLUMN price",
+                        "ALTER TABLE t DROP COLUMN net; ALTER TABLE t DROP COLUMN tag",
+                        "ALTER TABLE t DROP COLUMN price; ALTER TABLE t ADD COLUMN price VARCHAR(10)",
+                        "ALTER TABLE t DROP COLUMN tag; ALTER TABLE t ADD COLUMN tag INT DEFAULT 7",
+                        "ALTER TABLE t DROP COLUMN net; ALTER TABLE t ADD COLUMN net INT DEFAULT 5",
+                        "ALTER TABLE t ALTER COLUMN price TYPE BIGINT; ALTER TABLE t ALTER COLUMN tag TYPE VARCHAR(30)",
+                        "DELETE FROM t WHERE net IS NULL; UPDATE t SET tag = 'x'; ALTER TABLE t DROP CONSTRAINT t_pkey; ALTER TABLE t ALTER COLUMN net SET NOT NULL;"
+                                + " ALTER TABLE t ADD PRIMARY KEY (id, net)"),
+                3);
+    }
+
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "ALTER TABLE t RENAME COLUMN price TO former; ALTER TABLE t RENAME COLUMN net TO price;"
-                        + " ALTER TABLE t RENAME COLUMN former TO net",
-                "ALTER TABLE t RENAME COLUMN price TO former; ALTER TABLE t RENAME COLUMN net TO price",
-                "ALTER TABLE t RENAME COLUMN price TO a; ALTER TABLE t RENAME COLUMN tag TO price",
-                "ALTER TABLE t DROP COLUMN price",
-                "ALTER TABLE t DROP COLUMN net; ALTER TABLE t DROP COLUMN tag",
-                "ALTER TABLE t DROP COLUMN price; ALTER TABLE t ADD COLUMN price VARCHAR(10)",
-                "ALTER TABLE t DROP COLUMN tag; ALTER TABLE t ADD COLUMN tag INT DEFAULT 7",
-                "ALTER TABLE t DROP COLUMN net; ALTER TABLE t ADD COLUMN net INT DEFAULT 5",
-                "ALTER TABLE t ALTER COLUMN price TYPE BIGINT; ALTER TABLE t ALTER COLUMN tag TYPE VARCHAR(30)",
-                "DELETE FROM t WHERE net IS NULL; UPDATE t SET tag = 'x'; ALTER TABLE t DROP CONSTRAINT t_pkey; ALTER TABLE t ALTER COLUMN net SET NOT NULL;"
-                        + " ALTER TABLE t ADD PRIMARY KEY (id, net)",
-            })
+    @MethodSource("alterations")
+    @Tag("both-tiers")
     void queriesOldVersionWithItsOwnSchema(String changes) throws SQLException {
         for (String options : List.of("", " WITH (partition_by = 'tag, bucket(4, price)', sort_by = 'price')")) {
             try (SqlClient sql = new SqlClient()) {

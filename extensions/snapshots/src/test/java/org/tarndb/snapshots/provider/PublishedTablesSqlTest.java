@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
@@ -126,6 +127,7 @@ class PublishedTablesSqlTest {
 
     /** Avro itself does not detect truncation. */
     @Test
+    @Tag("slow")
     void truncatedManifestFailsQueriesAndExpiry() throws Exception {
         for (int i = 4; i < 8; i++) {
             publish(at("t"));

@@ -122,6 +122,7 @@ public class SqlClient implements AutoCloseable {
                 fail("timed out waiting for " + description + ": "
                         + query("SELECT * FROM information_schema.tarn_publications"));
             }
+            Thread.sleep(20); // Polling without a pause would take a core from the other tests.
         }
     }
 

@@ -5,13 +5,6 @@ import org.tarndb.planner.expr.CompiledExpr;
 
 /** A window frame clause, which defines the rows that a window function reads for each current row. */
 public record WindowFrame(Unit unit, Bound start, Bound end, Exclusion exclusion) {
-    /** {@code RANGE BETWEEN UNBOUNDED PRECEDING AND CURRENT ROW}. Without ORDER BY, this is the whole partition. */
-    public static final WindowFrame DEFAULT = new WindowFrame(
-            Unit.RANGE,
-            new Bound(BoundKind.UNBOUNDED_PRECEDING, null),
-            new Bound(BoundKind.CURRENT_ROW, null),
-            Exclusion.NO_OTHERS);
-
     /** The unit of frame offsets. */
     public enum Unit {
         ROWS,

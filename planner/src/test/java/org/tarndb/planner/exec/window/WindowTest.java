@@ -28,6 +28,13 @@ import org.tarndb.storage.type.SqlType;
 
 /** Compares window functions with a model that tests frame membership for every pair of rows. */
 class WindowTest {
+    /** {@code RANGE BETWEEN UNBOUNDED PRECEDING AND CURRENT ROW}. Without ORDER BY, this is the whole partition. */
+    private static final WindowFrame DEFAULT_FRAME = new WindowFrame(
+            Unit.RANGE,
+            new Bound(BoundKind.UNBOUNDED_PRECEDING, null),
+            new Bound(BoundKind.CURRENT_ROW, null),
+            Exclusion.NO_OTHERS);
+
     /** The input columns: partition key, sort key and value. */
     private static final List<SqlType> TYPES = List.of(SqlType.INTEGER, SqlType.INTEGER, SqlType.BIGINT);
 
@@ -215,11 +222,11 @@ class WindowTest {
     @Test
     void computesRankingFunctions() {
         List<WindowCall> calls = List.of(
-                call(WindowFunction.ROW_NUMBER, SqlType.BIGINT, WindowFrame.DEFAULT),
-                call(WindowFunction.RANK, SqlType.BIGINT, WindowFrame.DEFAULT),
-                call(WindowFunction.DENSE_RANK, SqlType.BIGINT, WindowFrame.DEFAULT),
-                call(WindowFunction.PERCENT_RANK, SqlType.DOUBLE, WindowFrame.DEFAULT),
-                call(WindowFunction.CUME_DIST, SqlType.DOUBLE, WindowFrame.DEFAULT));
+                call(WindowFunction.ROW_NUMBER, SqlType.BIGINT, DEFAULT_FRAME),
+                call(WindowFunction.RANK, SqlType.BIGINT, DEFAULT_FRAME),
+                call(WindowFunction.DENSE_RANK, SqlType.BIGINT, DEFAULT_FRAME),
+                call(WindowFunction.PERCENT_RANK, SqlType.DOUBLE, DEFAULT_FRAME),
+                call(WindowFunction.CUME_DIST, SqlType.DOUBLE, DEFAULT_FRAME));
         assertEquals(
                 List.of(
                         PlanRunner.list(1L, 1L, 1L, 0.0, 0.4),
@@ -232,10 +239,10 @@ class WindowTest {
 
     @Test
     void computesLagAndLead() {
-        WindowCall lag = call(WindowFunction.LAG, SqlType.BIGINT, WindowFrame.DEFAULT, 2);
-        WindowCall lead = call(WindowFunction.LEAD, SqlType.BIGINT, WindowFrame.DEFAULT, 2, 1, 0);
+        WindowCall lag = call(WindowFunction.LAG, SqlType.BIGINT, DEFAULT_FRAME, 2);
+        WindowCall lead = call(WindowFunction.LEAD, SqlType.BIGINT, DEFAULT_FRAME, 2, 1, 0);
         WindowCall leadIgnoringNulls =
-                new WindowCall(WindowFunction.LEAD, List.of(2), null, WindowFrame.DEFAULT, true, SqlType.BIGINT);
+                new WindowCall(WindowFunction.LEAD, List.of(2), null, DEFAULT_FRAME, true, SqlType.BIGINT);
         assertEquals(
                 List.of(
                         PlanRunner.list(null, 2L, 2L),
@@ -251,7 +258,7 @@ class WindowTest {
         for (long i = 0; i < 7; i++) {
             rows.add(new @Nullable Object[] {3L, i, null});
         }
-        WindowCall tile = call(WindowFunction.NTILE, SqlType.BIGINT, WindowFrame.DEFAULT, 0);
+        WindowCall tile = call(WindowFunction.NTILE, SqlType.BIGINT, DEFAULT_FRAME, 0);
         Window plan =
                 new Window(TestRows.of(TYPES, rows), List.of(), List.of(new SortKey(1, false, false)), List.of(tile));
         assertEquals(
