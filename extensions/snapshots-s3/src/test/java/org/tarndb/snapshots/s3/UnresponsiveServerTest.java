@@ -132,6 +132,7 @@ class UnresponsiveServerTest {
     @ParameterizedTest
     @EnumSource(names = {"OBJECT_STORE", "H2"})
     @Tag("both-tiers")
+    @Timeout(300)
     void canceledPublishIsAtomicAtEveryRequest(ManifestDatabase manifests) throws Exception {
         List<String> requests = publishRequests(manifests);
         List<Interleavings.Action> runs = new ArrayList<>();
