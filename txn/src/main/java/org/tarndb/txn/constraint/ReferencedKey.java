@@ -39,7 +39,7 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
                     ErrorCode.INVALID_TABLE_DEFINITION,
                     "foreign keys between temporary and permanent tables are not allowed");
         }
-        List<Integer> referenced = spec.referencedColumns().isEmpty() ? primaryKey(table, spec) : ordinals(table, spec);
+        List<Integer> referenced = spec.referencedColumns().isEmpty() ? primaryKey(table) : ordinals(table, spec);
         if (referenced.size() != spec.columns().size()) {
             throw invalid(
                     spec,
@@ -65,7 +65,7 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
         return new ReferencedKey(table, indexId, columns);
     }
 
-    private static List<Integer> primaryKey(TableDef table, ForeignKeySpec spec) {
+    private static List<Integer> primaryKey(TableDef table) {
         if (!table.hasPrimaryKey()) {
             throw new TarnException(
                     ErrorCode.UNDEFINED_OBJECT,

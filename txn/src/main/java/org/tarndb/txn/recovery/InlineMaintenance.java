@@ -1,6 +1,7 @@
 package org.tarndb.txn.recovery;
 
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.tarndb.storage.catalog.TableDef;
@@ -19,6 +20,7 @@ public final class InlineMaintenance implements MaintenanceScheduler {
     private final Waits waits;
     private final CommitPipeline pipeline;
     private final StoreMaintenance maintenance;
+    private final AtomicLong bytesUntilMeasure = new AtomicLong();
 
     /** Set when the thread that most recently asked for a turn has finished. */
     private final AtomicReference<Signal> lastTurn = new AtomicReference<>(new Signal());
@@ -33,7 +35,7 @@ public final class InlineMaintenance implements MaintenanceScheduler {
 
     @Override
     public void afterCommit(long bytes) {
-        if (bytes < UNKNOWN_BYTES && !isDumpDue()) {
+        if (bytes < UNKNOWN_BYTES && (bytesUntilMeasure.addAndGet(-bytes) > 0 || !isDumpDue())) {
             return;
         }
         try {
@@ -50,6 +52,9 @@ public final class InlineMaintenance implements MaintenanceScheduler {
     }
 
     private boolean isDumpDue() {
+        // With more than 64 tables, the written bytes pay for measuring them, at 1 KiB each.
+        long tables = pipeline.confirmed().catalog().tables().size();
+        bytesUntilMeasure.set(Math.min(maintenance.stores().memtableBytes() / 32, (tables - 64) << 10));
         return StorageUsage.of(maintenance.stores(), pipeline.confirmed()).dumpDue();
     }
 
