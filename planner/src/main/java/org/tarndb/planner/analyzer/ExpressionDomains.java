@@ -68,7 +68,7 @@ public final class ExpressionDomains {
         return common(arguments.map(argument -> element(of(argument), array)));
     }
 
-    /** Returns the domain of a scalar or of an array's elements or, if {@code array} is true, an array of it. */
+    /** Returns the domain of a scalar or of the elements of an array, in scalar or array form. */
     static @Nullable Use element(@Nullable Use domain, boolean array) {
         while (domain != null && domain.definition().value().type().kind() == TypeKind.ARRAY) {
             domain = domain.definition().value().domain();
