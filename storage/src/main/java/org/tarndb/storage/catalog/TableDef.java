@@ -160,7 +160,9 @@ public final class TableDef implements SchemaObject {
 
     /** Returns the {@link #indexes} followed by the hidden indexes of the {@link #jobs}. */
     public List<IndexDef> storedIndexes() {
-        return jobs.isEmpty() ? indexes : entries.stream().map(IndexEntries::index).toList();
+        return jobs.isEmpty()
+                ? indexes
+                : entries.stream().map(IndexEntries::index).toList();
     }
 
     /** Returns the online changes in progress. There are several only if they are provisional, of one transaction. */
