@@ -39,6 +39,8 @@ enum Alteration {
     NEW_KEY,
     /** Adds a column with a default, and an index that covers it. */
     INDEX_E,
+    /** Adds a column whose default counts as volatile. */
+    FILL_F,
     NOT_NULL_B,
     CHECK_B,
     /** References {@link #PARENT}, which has the keys below {@link #B_LIMIT}. */
@@ -93,7 +95,8 @@ enum Alteration {
                         .createIndex(
                                 wider, new IndexSpec("T_E", shape(true, wider.ordinalOf("E"), ID), false, new TreeMap<>()));
             }
-            case NOT_NULL_B -> schema.alterTable(table, new TableAlteration.ChangeColumn(B, column("B", false)));
+            case FILL_F -> fill(schema, "F", "9");
+            case NOT_NULL_B -> schema.alterTable(table, new TableAlteration.ChangeColumn(B, table.columns().get(B).withNullable(false)));
             case CHECK_B -> schema.constraints().addCheck(table, new CheckDef("T_CHECK", new StoredSql("B < 50")));
             case REFERENCE_B ->
                 schema.constraints()
@@ -113,6 +116,13 @@ enum Alteration {
 
     private static TableDef table(SchemaEditor schema) {
         return Objects.requireNonNull(schema.latestCatalog().table(TestDatabase.T));
+    }
+
+    static TableDef fill(SchemaEditor schema, String column, String sql) {
+        TableDef table = schema.alterTable(table(schema), new TableAlteration.AddColumn(column(column, true), null));
+        TableAlteration.Using using = new TableAlteration.Using(SqlType.INTEGER, row -> Long.valueOf(sql), sql, true);
+        return schema.alterTable(
+                table, new TableAlteration.ChangeType(table.ordinalOf(column), SqlType.INTEGER, ZoneOffset.UTC, using));
     }
 
     private static void convert(SchemaEditor schema, String column, String sql) {
@@ -136,6 +146,7 @@ enum Alteration {
             case HALVE_C -> row.set(C, c == null ? null : c / 2);
             case GENERATE_D -> row.add(row.get(A) + row.get(ID));
             case INDEX_E -> row.add(7L);
+            case FILL_F -> row.add(9L);
             default -> {}
         }
         return (this == DIVIDE_B && b != null && b == 0) || !accepts(row) ? null : row;

@@ -1,5 +1,7 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -40,6 +42,7 @@ final class JobWorker implements Runnable {
     private final Env env;
     private final Job build;
     private final JobProgress progress;
+    private final JobHints hints;
     /** Canceled when the database closes. The build then stays in the catalog and resumes at the next open. */
     private final Cancellation shutdown;
     /** Canceled when the database closes or the build is canceled. */
@@ -51,6 +54,7 @@ final class JobWorker implements Runnable {
         this.env = context.env();
         this.build = build;
         this.progress = build.progress();
+        this.hints = new JobHints(pipeline, context.sorts(), build.pacer(), context.options());
         this.shutdown = shutdown;
         this.stop = build.pacer().cancellation();
     }
@@ -79,6 +83,9 @@ final class JobWorker implements Runnable {
     /** Runs the build to its end. Returns false after an error that does not entitle this node to end the build. */
     private boolean attempt() {
         try {
+            while (build.target() instanceof JobTarget.Alteration change && !fill(change.job())) {
+                stop.throwIfCancelled();
+            }
             buildIndexes();
             List<Long> keyIds = build.target().foreignKeyIds();
             for (int i = 0; i < keyIds.size(); i++) {
@@ -90,6 +97,7 @@ final class JobWorker implements Runnable {
             }
             return true;
         } catch (RuntimeException | Error cause) {
+            hints.close();
             TarnException e = asBuildError(cause);
             if (!pipeline.isReplicated() || stop.isCancelled() || !build.existsIn(pipeline.confirmed())) {
                 throw e;
@@ -110,10 +118,40 @@ final class JobWorker implements Runnable {
 
     /** Starts a scan that is followed by {@code remaining - 1} others. A new foreign key reports each scan in full. */
     private void startTask(int remaining) {
-        if (build.kind() == JobKind.ALTER_TABLE) {
-            int count = Math.max(remaining, build.indexesIn(pipeline.confirmed()).size() + build.target().foreignKeyIds().size());
+        if (build.target() instanceof JobTarget.Alteration change) {
+            int fills = change.job().conversion().hasFills() ? 1 : 0;
+            int count = Math.max(remaining, fills + build.indexesIn(pipeline.confirmed()).size() + change.foreignKeyIds().size());
             build.pacer().startTask(count - remaining, count);
         }
+    }
+
+    /** Attempts to fill the rows, or waits for the leader to. Returns true once the confirmed version needs no more. */
+    private boolean fill(JobDef job) {
+        TableDef table = build.tableIn(pipeline.confirmed());
+        JobDef confirmed = table == null ? null : table.job(job.id());
+        if (confirmed == null || !confirmed.filling()) {
+            return true;
+        }
+        progress.setPhase(JobPhase.FILLING);
+        if (!pipeline.isLeader()) {
+            build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
+            return false;
+        }
+        startTask(build.indexesIn(pipeline.confirmed()).size() + job.foreignKeyIds().size() + 1);
+        build.pacer().limitScan(SAVE_NANOS);
+        if (new Filler(context.transactions(), job, build.pacer()).run()) {
+            CatalogCommit.prepareIf(pipeline, tip -> {
+                TableDef current = build.tableIn(tip);
+                JobDef stored = current == null ? null : current.job(job.id());
+                return stored == null ? null : List.of(new CatalogChange.PutJob(build.tableId(), stored.asFilled()));
+            });
+        } else {
+            progress.recordRestart();
+            pipeline.requireWritable();
+            build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
+        }
+        requireNotDropped();
+        return false;
     }
 
     private void buildIndexes() {
@@ -127,21 +165,18 @@ final class JobWorker implements Runnable {
                 progress.setBuilt(index.id(), true);
             } else {
                 startTask(indexes.size() - i + build.target().foreignKeyIds().size());
-                buildIndex(index);
+                buildIndex(index, indexes);
             }
         }
+        hints.close();
     }
 
-    private void buildIndex(IndexDef index) {
+    private void buildIndex(IndexDef index, List<IndexDef> all) {
         IndexBuilder builder = new IndexBuilder(
                 pipeline, index, progress, context.options(), context.sorts(), env.clock(), build.pacer());
         progress.setPhase(JobPhase.SCANNING);
-        try {
-            while (!advance(builder, index)) {
-                stop.throwIfCancelled();
-            }
-        } finally {
-            builder.releaseHints();
+        while (!advance(builder, index, all)) {
+            stop.throwIfCancelled();
         }
     }
 
@@ -242,9 +277,9 @@ final class JobWorker implements Runnable {
     }
 
     /** Runs a step, or activates the index if it is complete. Returns true once the activation is confirmed. */
-    private boolean advance(IndexBuilder builder, IndexDef index) {
+    private boolean advance(IndexBuilder builder, IndexDef index, List<IndexDef> all) {
         build.pacer().awaitResume();
-        builder.collectHints();
+        hints.collect(all);
         StepOutcome outcome = step(builder, index);
         if (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(JobPhase.ACTIVATING);
@@ -288,11 +323,11 @@ final class JobWorker implements Runnable {
             progress.setBuilt(index.id(), false);
         }
         if (checkpointer == null || before == null) {
-            return builder.step();
+            return builder.step(hints.sortBytes());
         }
         build.pacer()
                 .limitScan(context.sorts().stores().space(before.table()).isOnDisk() ? SAVE_NANOS : MEMORY_SAVE_NANOS);
-        StepOutcome outcome = builder.step();
+        StepOutcome outcome = builder.step(hints.sortBytes());
         if (outcome instanceof StepOutcome.Prepared prepared
                 && !isCompleteIn(prepared.commit().version(), index)) {
             await(JobWait.Reason.CHECKPOINT, prepared.commit(), stop);
@@ -446,6 +481,10 @@ final class JobWorker implements Runnable {
 
     /** Returns {@link StepOutcome.Retry} if a foreign key that was added after the activation depends on the index. */
     private StepOutcome prepareRemoval() {
+        TableDef current = build.tableIn(pipeline.tip());
+        if (current != null) { // The job itself may have filled the disk.
+            build.target().removalFrom(current).forEach(change -> context.transactions().releaseDiskReserveFor(Changes.ofCatalog(change)));
+        }
         try {
             return CatalogCommit.prepareIf(pipeline, tip -> {
                 TableDef table = build.tableIn(tip);

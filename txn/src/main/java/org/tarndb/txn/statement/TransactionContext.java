@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.storage.catalog.RowConversion;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -127,7 +128,7 @@ public final class TransactionContext {
         return !changes.catalogChanges().isEmpty()
                 && changes.catalogChanges().stream()
                         .anyMatch(change ->
-                                change instanceof CatalogChange.DropTable || change instanceof CatalogChange.DropIndex);
+                                change instanceof CatalogChange.DropTable || change instanceof CatalogChange.DropJob || change instanceof CatalogChange.DropIndex);
     }
 
     /** Waits until a follower may apply more commits. Never times out, and outlasts failed dumps. */
@@ -178,6 +179,11 @@ public final class TransactionContext {
         if (scheduler != null) {
             scheduler.afterCommit(bytes);
         }
+    }
+
+    /** Evaluates the volatile defaults that a row lacks. See {@link RowConversion#fill}. */
+    public byte[] fill(RowConversion fills, byte[] row, byte @Nullable [] oldRow, Cancellation cancellation) {
+        return fills.fill(row, oldRow, env, sequence -> sequences.next(sequence, cancellation));
     }
 
     public TransactionId nextTransactionId() {
