@@ -12,6 +12,7 @@ import org.tarndb.txn.schema.OnlineChanges;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -288,6 +289,17 @@ public final class Transaction {
         }
     }
 
+    /** Runs nested statements, which must not alter the tables that their callers use (rule N6). */
+    public <T> T whileUsing(LongPredicate tables, Supplier<T> statements) {
+        LongPredicate outer = state.tablesOfCallers;
+        state.tablesOfCallers = tables;
+        try {
+            return statements.get();
+        } finally {
+            state.tablesOfCallers = outer;
+        }
+    }
+
     private void suspendOuterStatement() {
         requireActive();
         if (running != null) {
@@ -457,14 +469,14 @@ public final class Transaction {
         LongAdder outcome = context.aborts;
         try {
             Changes changes = state.changes();
-            long affectedBytes = context.affectedBytes(changes);
+            DatabaseVersion before = context.pipeline.confirmed();
             PendingCommit commit = prepareAndFlush();
             boolean own = false;
             if (commit != null) {
                 own = commit.transactionId() == state.id();
                 awaitConfirmed(commit, own);
                 pin.close();
-                context.afterCommit(changes, affectedBytes);
+                context.afterCommit(changes, before);
             }
             if (registered && !own) {
                 context.pipeline.recordEmptyCommit(state.id());
@@ -540,13 +552,19 @@ public final class Transaction {
             if (!late.isEmpty()) {
                 commitTimeWriter().checkLateConstraints(late);
             }
+            if (known != null && !checked.tablesWithJobs().isEmpty()) {
+                commitTimeWriter().fillLateRows();
+            }
             try {
                 return context.pipeline.prepare(state.changes(), durability, state, state.reads(), checked);
             } catch (LateForeignKeys.AddedException e) {
                 known = checked;
             } catch (TarnException e) {
                 state.abortSignal().throwIfCancelled(); // The rows may belong to DDL that has been rolled back.
-                throw e;
+                if (LateForeignKeys.between(checked, context.pipeline.tip().catalog(), state.changes().writeSet()).isEmpty()) {
+                    throw e;
+                }
+                known = checked; // A job that was registered meanwhile has found a row without its fills.
             }
         }
     }

@@ -576,7 +576,7 @@ class JobModelTest {
     }
 
     /** Evaluates CHECK constraints with the compiler for index expressions. */
-    private static final class Evaluator implements RowEvaluator {
+    static final class Evaluator implements RowEvaluator {
         @Override
         public RowCheck checkOf(TableDef table) {
             return (key, row) -> table.checks().forEach(check -> {

@@ -1,5 +1,7 @@
 package org.tarndb.txn;
 
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.JobDef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -23,6 +25,14 @@ public final class TestExpressions implements RowExpressionCompiler {
     @Override
     public RowExpression compile(TableDef table, String sql) {
         return new Parser(table, sql).parse();
+    }
+
+    /** Compiles an integer, or {@code nextval} for the next value of the environment's sequence. */
+    @Override
+    public VolatileDefault compileDefault(TableDef table, int ordinal, String sql, JobDef.Environment environment) {
+        return (env, nextValue) -> sql.equals("nextval")
+                ? nextValue.applyAsLong((SequenceDef) environment.objects().get(0))
+                : Long.parseLong(sql);
     }
 
     /** An expression that evaluates to a Long, a Boolean or null. */

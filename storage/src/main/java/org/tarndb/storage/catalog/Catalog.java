@@ -97,6 +97,11 @@ public final class Catalog {
         return all;
     }
 
+    /** Returns the IDs of the objects that another catalog lacks or may define differently. Skips what both share. */
+    public List<Long> idsNotSharedWith(Catalog other) {
+        return graph.outlines().idsNotIn(other.graph.outlines());
+    }
+
     /** Returns the tables that have a {@linkplain TableDef#jobs job}. */
     public List<TableDef> tablesWithJobs() {
         return graph.altered().values();

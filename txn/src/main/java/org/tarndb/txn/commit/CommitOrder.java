@@ -35,7 +35,7 @@ final class CommitOrder {
 
     private TransactionOutcomes outcomes;
     private long lastCsn;
-    private CommitPipeline.Limit limit = (before, after, rows) -> {};
+    private CommitPipeline.Limit limit = (before, after) -> {};
 
     private volatile long epoch;
     private volatile @Nullable LogPosition position;
@@ -115,12 +115,12 @@ final class CommitOrder {
 
     /** Prepares a commit at the end of the limbo. Propagates errors from the preparation and the journal. */
     PendingCommit add(
-            Preparation preparation, KeyGuard guard, Clock clock, LongUnaryOperator deadlines, boolean deferred) {
+            Preparation preparation, Clock clock, LongUnaryOperator deadlines, boolean deferred) {
         long nowNanos = clock.nanoTime();
         DatabaseVersion before = tip;
-        DatabaseVersion changed = preparation.applyTo(before, guard);
+        DatabaseVersion changed = preparation.applyTo(before);
         if (!preparation.isLocal()) {
-            limit.check(before, changed, preparation.writeSet());
+            limit.check(before, changed);
         }
         DatabaseVersion version = preparation.isLocal()
                 ? changed.withCsnsOf(before)

@@ -23,7 +23,6 @@ import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
 import org.tarndb.txn.status.TransactionStatus;
-import org.tarndb.txn.view.WriteSet;
 
 /**
  * The total order of commits: the confirmed version, the tip, and the limbo between them. See the package documentation
@@ -165,7 +164,7 @@ public final class CommitPipeline implements Journal.Listener {
                 requireCurrentEpoch(transaction);
                 transaction.abortSignal().throwIfCancelled();
             }
-            PendingCommit commit = order.add(preparation, KeyGuard.NONE, clock, deadlines, transaction != null);
+            PendingCommit commit = order.add(preparation, clock, deadlines, transaction != null);
             if (transaction != null) {
                 transaction.setPendingDdl(List.of());
             }
@@ -256,7 +255,7 @@ public final class CommitPipeline implements Journal.Listener {
 
     private record LocalChange(UnaryOperator<DatabaseVersion> change) implements Preparation {
         @Override
-        public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+        public DatabaseVersion applyTo(DatabaseVersion tip) {
             return change.apply(tip);
         }
 
@@ -293,7 +292,7 @@ public final class CommitPipeline implements Journal.Listener {
 
     /** A check that runs under the latch before a commit enters the limbo, and rejects it by throwing. */
     public interface Limit {
-        void check(DatabaseVersion before, DatabaseVersion after, WriteSet rows);
+        void check(DatabaseVersion before, DatabaseVersion after);
     }
 
     public void setLimit(Limit limit) {

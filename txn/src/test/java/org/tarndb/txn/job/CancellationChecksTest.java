@@ -78,6 +78,7 @@ class CancellationChecksTest {
     private final JobProgress progress = new JobProgress();
     private final SimulatedFileSystem files = new SimulatedFileSystem();
     private final MemoryAccount memory = new MemoryAccount(256 << 20);
+    private long sortBytes;
     private final CountingPacer pacer = new CountingPacer();
 
     /** A pacer that counts cancellation checks by phase. */
@@ -137,6 +138,7 @@ class CancellationChecksTest {
     }
 
     private IndexBuilder builder(JobOptions options) {
+        sortBytes = options.sortMemoryBytes();
         SortSpace space = new SortSpace(SortFiles.in(files, Path.of("/db/tmp")), memory, StoreManager.HEAP);
         return new IndexBuilder(pipeline, INDEX, progress, options, space, new ManualClock(), pacer);
     }
@@ -148,7 +150,7 @@ class CancellationChecksTest {
     private void step(IndexBuilder builder) {
         pacer.checks.clear();
         progress.setPhase(JobPhase.SCANNING);
-        assertInstanceOf(StepOutcome.Prepared.class, builder.step());
+        assertInstanceOf(StepOutcome.Prepared.class, builder.step(sortBytes));
     }
 
     private void assertChecks(JobPhase phase, long rows) {
