@@ -120,7 +120,7 @@ enum Alteration {
 
     static TableDef fill(SchemaEditor schema, String column, String sql) {
         TableDef table = schema.alterTable(table(schema), new TableAlteration.AddColumn(column(column, true), null));
-        TableAlteration.Using using = new TableAlteration.Using(SqlType.INTEGER, row -> Long.valueOf(sql), sql, null, true);
+        TableAlteration.Using using = new TableAlteration.Using(SqlType.INTEGER, row -> Long.valueOf(sql), sql, true);
         return schema.alterTable(
                 table, new TableAlteration.ChangeType(table.ordinalOf(column), SqlType.INTEGER, ZoneOffset.UTC, using));
     }

@@ -76,21 +76,25 @@ public sealed interface TableAlteration {
      * A function from an encoded row to a value of the type, in internal form.
      *
      * @param sql the expression, from which a job compiles the function again, or null if it cannot
-     * @param domain the new domain of the column, which the function and the job check
      * @param fill whether the expression is a volatile default, which only the leader evaluates
+     * @param domain the new domain of the column, which the function and the job check
      */
     record Using(
             SqlType type,
             Function<byte[], @Nullable Object> value,
             @Nullable String sql,
-            DomainDef.@Nullable Use domain,
-            boolean fill) {
+            boolean fill,
+            DomainDef.@Nullable Use domain) {
+        public Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql, boolean fill) {
+            this(type, value, sql, fill, null);
+        }
+
         public Using(SqlType type, Function<byte[], @Nullable Object> value) {
             this(type, value, null);
         }
 
         public Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql) {
-            this(type, value, sql, null, false);
+            this(type, value, sql, false);
         }
     }
 

@@ -223,8 +223,8 @@ final class AlterTableExecutor {
                     column.type(),
                     row -> conversion.evaluate(current.layout(), row),
                     fill || conversion.isReproducible() ? ddl.store(source, table.name(), current, names).text() : null,
-                    ddl.lockType(column).domain(),
-                    fill);
+                    fill,
+                    ddl.lockType(column).domain());
         }
         alter(new TableAlteration.ChangeType(
                 current.ordinalOf(column.name()),

@@ -84,14 +84,10 @@ final class Migrations {
         }
     }
 
-    /**
-     * Waits until no node has a job, and checks the outcomes.
-     *
-     * @param mayFail whether the fault can make the leader fail a job
-     */
-    void await(boolean mayFail) throws Exception {
+    /** Waits until no node has a job, and checks that each acknowledged change has taken effect. */
+    void await() throws Exception {
         for (String table : ListAppend.TABLES) {
-            boolean certain = acknowledged.get(table).get(2, TimeUnit.MINUTES) && !mayFail;
+            boolean certain = acknowledged.get(table).get(2, TimeUnit.MINUTES);
             for (LocalNode node : cluster.nodes()) {
                 cluster.await(
                         "the jobs of " + table + " on node " + node,
