@@ -430,6 +430,7 @@ SELECT * FROM k ORDER BY c, a;
 CREATE TABLE f (name text, n int);
 CREATE INDEX f_name ON f (name);
 INSERT INTO f VALUES ('a', -1), ('b', 2), ('c', 3);
+--> COUNT 3
 ALTER TABLE f ADD CONSTRAINT f_positive CHECK (n > 0) NOT VALID;
 ALTER TABLE f ADD COLUMN id bigint GENERATED ALWAYS AS IDENTITY (START WITH 10 INCREMENT BY 5) PRIMARY KEY;
 ALTER TABLE f ADD COLUMN u uuid NOT NULL DEFAULT gen_random_uuid() UNIQUE;
@@ -438,21 +439,36 @@ ALTER TABLE f ADD s serial, ADD r float8 DEFAULT random() CHECK (r < 1), ADD at 
 CREATE SEQUENCE "Label";
 ALTER TABLE f ADD label text DEFAULT 'no. ' || nextval('"Label"'::regclass), ADD v7 uuid DEFAULT uuidv7();
 INSERT INTO f (name) VALUES ('d');
+--> COUNT 1
 -- @reopen
 SELECT name, n, id, s, twice, label FROM f;
+--> a|-1|10|1|2|no. 1
+--> b|2|15|2|4|no. 2
+--> c|3|20|3|6|no. 3
+--> d|NULL|25|4|8|no. 4
 SELECT count(DISTINCT u), count(DISTINCT r), count(at), count(DISTINCT v7) FROM f;
+--> 4|4|4|4
 SELECT id FROM f WHERE name = 'b';
+--> 15
 ALTER TABLE f ADD bad int UNIQUE DEFAULT random(1, 2);
+--> ERROR 23505
 ALTER TABLE f ADD bad int NOT NULL DEFAULT nullif(random(1, 1), 1);
+--> ERROR 23502
 ALTER TABLE f ADD bad serial CHECK (bad < 3);
+--> ERROR 23514
 ALTER TABLE f ADD bad int GENERATED ALWAYS AS IDENTITY (MAXVALUE 3);
+--> ERROR 2200H
 ALTER TABLE f ADD bad smallint DEFAULT random(40000, 50000);
+--> ERROR 22003
 SELECT count(*) FROM pg_class WHERE relname LIKE 'f_bad%';
+--> 0
 CREATE DOMAIN small AS int CHECK (VALUE < 3);
 ALTER TABLE f ADD bad small DEFAULT random(5, 6);
+--> ERROR 23514
 ALTER TABLE f ADD maybe small DEFAULT nullif(random(1, 1), 1);
 ALTER TABLE f ALTER label TYPE uuid USING gen_random_uuid(), ALTER label DROP DEFAULT;
 SELECT count(DISTINCT label), count(maybe) FROM f;
+--> 4|0
 BEGIN;
 CREATE SEQUENCE f_numbers;
 ALTER TABLE f ADD number int NOT NULL DEFAULT nextval('f_numbers');
@@ -460,9 +476,15 @@ ALTER SEQUENCE f_numbers OWNED BY f.number INCREMENT BY 10;
 CREATE UNIQUE INDEX ON f (number);
 ALTER TABLE f ADD later serial;
 INSERT INTO f (name) VALUES ('e');
+--> COUNT 1
 COMMIT;
 BEGIN;
 ALTER TABLE f ADD undone serial;
 ROLLBACK;
 ALTER TABLE f ADD undone serial;
 SELECT name, number, later, undone FROM f;
+--> a|1|1|1
+--> b|2|2|2
+--> c|3|3|3
+--> d|4|4|4
+--> e|14|5|5
