@@ -1,7 +1,5 @@
 package org.tarndb.cli.demo;
 
-import org.tarndb.cli.workload.Orders.Schema;
-import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -13,6 +11,7 @@ import org.tarndb.cli.support.TemporaryDirectory;
 import org.tarndb.cli.workload.Ledger;
 import org.tarndb.cli.workload.OrderIndex;
 import org.tarndb.cli.workload.Orders;
+import org.tarndb.cli.workload.Orders.Schema;
 import org.tarndb.cli.workload.Report;
 import org.tarndb.cli.workload.RunResult;
 import org.tarndb.cli.workload.Target;
@@ -21,6 +20,7 @@ import org.tarndb.cli.workload.WorkloadOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The {@code tarn demo} command. */
 @Command(

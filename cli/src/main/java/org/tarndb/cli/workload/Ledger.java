@@ -50,7 +50,14 @@ public final class Ledger {
             long key = Long.parseLong(fields[1]);
             switch (fields[0]) {
                 case "PUT" ->
-                    ledger.begin(key, new OrderValues(fields[2], Long.parseLong(fields[3]), fields[4].charAt(0), Long.parseLong(fields[5]), Integer.parseInt(fields[6])));
+                    ledger.begin(
+                            key,
+                            new OrderValues(
+                                    fields[2],
+                                    Long.parseLong(fields[3]),
+                                    fields[4].charAt(0),
+                                    Long.parseLong(fields[5]),
+                                    Integer.parseInt(fields[6])));
                 case "DELETE" -> ledger.begin(key, null);
                 case "COMMIT" -> ledger.commit(key);
                 case "ABORT" -> ledger.abort(key);
@@ -65,7 +72,14 @@ public final class Ledger {
         if (values == null) {
             append("DELETE", key);
         } else {
-            append("PUT", key, values.reference(), values.customer(), values.status(), values.priceCents(), values.lineItems());
+            append(
+                    "PUT",
+                    key,
+                    values.reference(),
+                    values.customer(),
+                    values.status(),
+                    values.priceCents(),
+                    values.lineItems());
         }
     }
 

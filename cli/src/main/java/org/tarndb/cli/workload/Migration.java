@@ -45,7 +45,8 @@ final class Migration {
                 ? List.of(
                         alter + actions + ",\n  ADD CONSTRAINT " + OrderIndex.UNIQUE.indexName()
                                 + " UNIQUE (o_reference)" + online,
-                        "ALTER TABLE " + Orders.LINE_ITEMS + "\n  ALTER COLUMN l_orderkey SET DATA TYPE BIGINT" + online)
+                        "ALTER TABLE " + Orders.LINE_ITEMS + "\n  ALTER COLUMN l_orderkey SET DATA TYPE BIGINT"
+                                + online)
                 : List.of(alter + actions + online);
     }
 
@@ -56,13 +57,15 @@ final class Migration {
                 Statement statement = connection.createStatement()) {
             try (ResultSet price =
                     statement.executeQuery("SELECT o_totalprice FROM " + target.table() + " WHERE 1 = 0")) {
-                if (!List.of(Types.DECIMAL, Types.NUMERIC).contains(price.getMetaData().getColumnType(1))) {
+                if (!List.of(Types.DECIMAL, Types.NUMERIC)
+                        .contains(price.getMetaData().getColumnType(1))) {
                     problems.add("o_totalprice is not a decimal column");
                 }
             }
 
             connection.setAutoCommit(false);
-            String update = "UPDATE " + target.table() + " SET %s WHERE o_orderkey = " + Orders.key(OrderWriter.READ_ONLY_INTERVAL, 0);
+            String update = "UPDATE " + target.table() + " SET %s WHERE o_orderkey = "
+                    + Orders.key(OrderWriter.READ_ONLY_INTERVAL, 0);
             for (String violation : List.of("o_totalprice = 0", "o_clerk = NULL")) {
                 if (isAccepted(statement, update.formatted(violation))) {
                     problems.add("no constraint rejects " + violation);

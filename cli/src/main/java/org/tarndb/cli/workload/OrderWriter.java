@@ -1,8 +1,8 @@
 package org.tarndb.cli.workload;
 
-import java.math.BigDecimal;
 import io.trino.tpch.Order;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -231,7 +231,8 @@ final class OrderWriter implements AutoCloseable {
                 Orders.reference(referenceSeed),
                 1L + random.nextInt(ledger.orders().customerCount()),
                 random.nextBoolean() ? OrderValues.OPEN : OrderValues.FULFILLED,
-1L + random.nextInt(MAX_PRICE_CENTS), lineItems);
+                1L + random.nextInt(MAX_PRICE_CENTS),
+                lineItems);
     }
 
     private int insert(long key, OrderValues values) throws SQLException {

@@ -1,15 +1,13 @@
 package org.tarndb.cli.workload;
 
-import io.trino.tpch.LineItemGenerator;
-import io.trino.tpch.LineItem;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.Iterator;
 import io.trino.tpch.Distributions;
+import io.trino.tpch.LineItem;
+import io.trino.tpch.LineItemGenerator;
 import io.trino.tpch.Order;
 import io.trino.tpch.OrderGenerator;
 import io.trino.tpch.TextPool;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.Date;
 import java.sql.PreparedStatement;
@@ -17,6 +15,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDate;
 import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +119,12 @@ public final class Orders {
             return null;
         }
         int row = offset(key);
-        return new OrderValues(reference(key), rows.getInt(row), (char) rows.get(row + STATUS), rows.getInt(row + PRICE), rows.get(row + LINE_COUNT));
+        return new OrderValues(
+                reference(key),
+                rows.getInt(row),
+                (char) rows.get(row + STATUS),
+                rows.getInt(row + PRICE),
+                rows.get(row + LINE_COUNT));
     }
 
     /** Returns a pseudorandom reference. The SplitMix64 finalizer is a bijection, so distinct seeds never collide. */
@@ -137,7 +142,8 @@ public final class Orders {
                 statement.execute("CREATE SCHEMA IF NOT EXISTS tarn_demo");
                 statement.execute("DROP TABLE IF EXISTS " + LINE_ITEMS + ", " + target.table());
             }
-            statement.execute("CREATE TABLE " + target.table() + " (" + columnsSql(target, schema != Schema.CURRENT) + ")");
+            statement.execute(
+                    "CREATE TABLE " + target.table() + " (" + columnsSql(target, schema != Schema.CURRENT) + ")");
             if (hasLineItems()) {
                 statement.execute("CREATE TABLE " + LINE_ITEMS + " (l_orderkey INTEGER REFERENCES " + target.table()
                         + " ON UPDATE CASCADE ON DELETE CASCADE, l_linenumber INTEGER, l_partkey INTEGER NOT NULL,"
@@ -145,11 +151,23 @@ public final class Orders {
             }
 
             connection.setAutoCommit(false);
-            insertAll(connection, insertSql(target), generator, (insert, order) ->
-                    bind(insert, order.getOrderKey(), Objects.requireNonNull(get(order.getOrderKey())), order));
+            insertAll(
+                    connection,
+                    insertSql(target),
+                    generator,
+                    (insert, order) ->
+                            bind(insert, order.getOrderKey(), Objects.requireNonNull(get(order.getOrderKey())), order));
             if (hasLineItems()) {
-                insertAll(connection, INSERT_LINE_ITEM, lineItems, (insert, item) ->
-                        bindLineItem(insert, item.getOrderKey(), item.getLineNumber(), item.getPartKey(), item.getQuantity()));
+                insertAll(
+                        connection,
+                        INSERT_LINE_ITEM,
+                        lineItems,
+                        (insert, item) -> bindLineItem(
+                                insert,
+                                item.getOrderKey(),
+                                item.getLineNumber(),
+                                item.getPartKey(),
+                                item.getQuantity()));
             }
         }
     }

@@ -1,16 +1,16 @@
 package org.tarndb.cli.workload;
 
-import java.util.Objects;
-import java.util.BitSet;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** A consistency check of the orders table against the ledger and its indexes. Writers must be stopped. */
 public final class Verifier {

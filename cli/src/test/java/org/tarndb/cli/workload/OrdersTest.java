@@ -29,7 +29,12 @@ class OrdersTest {
             long key = order.getOrderKey();
             assertEquals(key, Orders.key(++rowNumber, 0));
             assertEquals(
-                    new OrderValues(Orders.reference(key), order.getCustomerKey(), order.getOrderStatus(), order.getTotalPriceInCents(), 0),
+                    new OrderValues(
+                            Orders.reference(key),
+                            order.getCustomerKey(),
+                            order.getOrderStatus(),
+                            order.getTotalPriceInCents(),
+                            0),
                     orders.get(key));
             assertTrue(order.getCustomerKey() <= orders.customerCount());
         }

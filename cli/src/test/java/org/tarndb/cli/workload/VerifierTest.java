@@ -99,7 +99,8 @@ class VerifierTest {
         orders.load(target);
         target.execute("DELETE FROM tarn_demo.lineitem WHERE l_orderkey = 5 AND l_linenumber = 1");
 
-        List<String> problems = Verifier.verify(target, new Ledger(orders), List.of()).problems();
+        List<String> problems =
+                Verifier.verify(target, new Ledger(orders), List.of()).problems();
         assertEquals(1, problems.size(), problems::toString);
         assertTrue(problems.get(0).startsWith("order 5 has values"), problems::toString);
         assertEquals(

@@ -1,13 +1,10 @@
 package org.tarndb.storage.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PageCompressorTest {
@@ -35,11 +32,11 @@ class PageCompressorTest {
                 ByteBuffer stored = ByteBuffer.allocate(compressed.limit() + Integer.BYTES);
                 assertEquals(
                         ByteBuffer.wrap(page),
-                        PageCompressor.decompress(stored.put(compressed).putInt(page.length).array()));
+                        PageCompressor.decompress(
+                                stored.put(compressed).putInt(page.length).array()));
                 decoded++;
             }
         }
         assertTrue(decoded > 1_000);
     }
-
 }

@@ -114,8 +114,7 @@ final class CommitOrder {
     }
 
     /** Prepares a commit at the end of the limbo. Propagates errors from the preparation and the journal. */
-    PendingCommit add(
-            Preparation preparation, Clock clock, LongUnaryOperator deadlines, boolean deferred) {
+    PendingCommit add(Preparation preparation, Clock clock, LongUnaryOperator deadlines, boolean deferred) {
         long nowNanos = clock.nanoTime();
         DatabaseVersion before = tip;
         DatabaseVersion changed = preparation.applyTo(before);

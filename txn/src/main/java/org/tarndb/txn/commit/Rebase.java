@@ -1,11 +1,11 @@
 package org.tarndb.txn.commit;
 
-import org.tarndb.storage.codec.RowLayout;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.DiffCursor;
@@ -84,7 +84,8 @@ final class Rebase {
         if (hasRemovedIndex(from, to)) {
             return null;
         }
-        SortedStore rows = mergeTree(from.rows(), own.rows(), to.rows(), changes.writeSet().changesOf(table.id()));
+        SortedStore rows =
+                mergeTree(from.rows(), own.rows(), to.rows(), changes.writeSet().changesOf(table.id()));
         if (rows == null) {
             return null;
         }

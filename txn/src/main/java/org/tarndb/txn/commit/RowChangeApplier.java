@@ -1,13 +1,13 @@
 package org.tarndb.txn.commit;
 
-import org.tarndb.storage.codec.RowLayout;
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
@@ -66,7 +66,8 @@ final class RowChangeApplier {
             Set<Long> builtIndexIds,
             boolean checksUniqueness,
             @Nullable PrefetchedRows prefetched) {
-        RowChangeApplier applier = new RowChangeApplier(table, before, changes, builtIndexIds, checksUniqueness, prefetched);
+        RowChangeApplier applier =
+                new RowChangeApplier(table, before, changes, builtIndexIds, checksUniqueness, prefetched);
         TableVersion after = before.withRows(applier.applyToRows());
         for (IndexUpdate index : applier.indexes) {
             after = after.withIndex(index.finish());

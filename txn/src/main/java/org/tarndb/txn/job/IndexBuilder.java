@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.env.Clock;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.store.SortedStore;
@@ -20,7 +19,6 @@ import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
-import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.index.UncomputableKeyException;
 import org.tarndb.txn.job.StepTree.Conflict;
@@ -105,13 +103,7 @@ final class IndexBuilder {
         SortedStore tree;
         IndexLoader.Duplicate duplicate;
         try (IndexLoader loader = IndexLoader.read(
-                entries,
-                state.remainingRows(),
-                Math.min(maxRows, total),
-                sortSpace,
-                sortBytes,
-                pacer,
-                pacer::check)) {
+                entries, state.remainingRows(), Math.min(maxRows, total), sortSpace, sortBytes, pacer, pacer::check)) {
             end = loader.end();
             if (end == null) {
                 return new StepOutcome.Retry();

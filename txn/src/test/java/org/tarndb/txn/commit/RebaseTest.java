@@ -59,8 +59,7 @@ class RebaseTest {
     }
 
     private static DatabaseVersion empty() {
-        return ChangeApplier.apply(
-                DatabaseVersion.empty(), Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)));
+        return ChangeApplier.apply(DatabaseVersion.empty(), Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)));
     }
 
     private static DatabaseVersion apply(DatabaseVersion version, WriteSet writeSet) {
@@ -140,8 +139,7 @@ class RebaseTest {
         WriteSet own = put(WriteSet.EMPTY, 1, 7L);
         IndexDef late = new IndexDef(
                 9, "late", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING);
-        DatabaseVersion registered =
-                ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.CreateIndex(late)));
+        DatabaseVersion registered = ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.CreateIndex(late)));
         assertNull(Rebase.onto(base, apply(base, own), registered, Changes.ofRows(own), 1_000));
         TableVersion table = registered.table(1);
         assertNotNull(table);
@@ -158,8 +156,8 @@ class RebaseTest {
         DatabaseVersion base = ChangeApplier.apply(
                 apply(empty(), put(WriteSet.EMPTY, 2, 5L)),
                 Changes.ofCatalog(new CatalogChange.CreateIndex(replacement)));
-        DatabaseVersion tip = ChangeApplier.apply(
-                base, Changes.ofCatalog(new CatalogChange.ActivateIndex(replacement)));
+        DatabaseVersion tip =
+                ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.ActivateIndex(replacement)));
         WriteSet own = put(WriteSet.EMPTY, 1, 7L);
         assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 1_000));
         assertNull(
@@ -172,8 +170,7 @@ class RebaseTest {
     void rejectsDuplicateBeyondBuildCursor() {
         IndexDef late =
                 new IndexDef(9, "late", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING);
-        DatabaseVersion base =
-                ChangeApplier.apply(empty(), Changes.ofCatalog(new CatalogChange.CreateIndex(late)));
+        DatabaseVersion base = ChangeApplier.apply(empty(), Changes.ofCatalog(new CatalogChange.CreateIndex(late)));
         WriteSet own = put(put(WriteSet.EMPTY, 1, 7L), 3, 8L);
         DatabaseVersion applied = apply(base, own);
         DatabaseVersion tip = apply(base, put(WriteSet.EMPTY, 2, 7L));

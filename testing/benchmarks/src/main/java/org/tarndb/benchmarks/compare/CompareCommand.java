@@ -53,7 +53,9 @@ public final class CompareCommand extends BaseCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         require(rows >= 1_000, "--rows must be at least 1000");
-        require(!engines.contains(Engine.DERBY) && !engines.contains(Engine.POSTGRESQL), "this command does not support Derby or PostgreSQL");
+        require(
+                !engines.contains(Engine.DERBY) && !engines.contains(Engine.POSTGRESQL),
+                "this command does not support Derby or PostgreSQL");
         require(seconds > 0 && Double.isFinite(seconds), "--seconds must be a positive number");
         require(Set.copyOf(engines).size() == engines.size(), "--engine must not repeat a name");
         require(

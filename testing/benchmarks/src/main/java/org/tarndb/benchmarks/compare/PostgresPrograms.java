@@ -2,7 +2,6 @@ package org.tarndb.benchmarks.compare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.tarndb.cli.workload.Target;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.tarndb.cli.cluster.Endpoint;
 import org.tarndb.cli.cluster.LocalCluster;
+import org.tarndb.cli.workload.Target;
 import picocli.CommandLine.Option;
 
 /** A launcher for PostgreSQL's programs, with the option that locates them. */

@@ -1,19 +1,18 @@
 package org.tarndb.benchmarks.driver;
 
-import java.util.Collections;
-import org.tarndb.cli.workload.Orders.Schema;
-import org.tarndb.benchmarks.compare.PostgresPrograms.RunningServer;
-import org.tarndb.benchmarks.compare.PostgresPrograms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.benchmarks.compare.BackupBenchmarkCommand;
 import org.tarndb.benchmarks.compare.CompareCommand;
 import org.tarndb.benchmarks.compare.Engine;
+import org.tarndb.benchmarks.compare.PostgresPrograms;
+import org.tarndb.benchmarks.compare.PostgresPrograms.RunningServer;
 import org.tarndb.benchmarks.compare.ReplicationCommand;
 import org.tarndb.benchmarks.compare.ScaleCommand;
 import org.tarndb.benchmarks.compare.ServerBenchmarkCommand;
@@ -24,6 +23,7 @@ import org.tarndb.cli.support.TemporaryDirectory;
 import org.tarndb.cli.workload.Ledger;
 import org.tarndb.cli.workload.OrderIndex;
 import org.tarndb.cli.workload.Orders;
+import org.tarndb.cli.workload.Orders.Schema;
 import org.tarndb.cli.workload.Report;
 import org.tarndb.cli.workload.RunResult;
 import org.tarndb.cli.workload.Target;
@@ -106,7 +106,9 @@ public final class WorkloadDriver extends BaseCommand {
         requireOutputFile("--plot", plot);
         require(plot == null || options.writers > 0, "--plot requires at least one writer");
         require(
-                operation == Operation.INDEX || operation == Operation.MIGRATION || engines.stream().allMatch(Engine::isTarn),
+                operation == Operation.INDEX
+                        || operation == Operation.MIGRATION
+                        || engines.stream().allMatch(Engine::isTarn),
                 "only Tarn supports this --operation");
         require(operation != Operation.CHECKPOINT || onDisk, "--operation checkpoint requires --on-disk");
 
@@ -145,9 +147,13 @@ public final class WorkloadDriver extends BaseCommand {
 
     private List<RunResult> run(Engine engine, Orders orders) throws SQLException, IOException, InterruptedException {
         try (TemporaryDirectory directory = TemporaryDirectory.create();
-                RunningServer server = engine == Engine.POSTGRESQL ? postgres.startPrimary(directory.path().resolve("db")) : null) {
-            Target target = server != null ? server.target(onDisk) : engine.createTarget(
-                    directory.path(), onDisk ? Engine.Storage.SYNCED_FILE : Engine.Storage.MEMORY, 0);
+                RunningServer server = engine == Engine.POSTGRESQL
+                        ? postgres.startPrimary(directory.path().resolve("db"))
+                        : null) {
+            Target target = server != null
+                    ? server.target(onDisk)
+                    : engine.createTarget(
+                            directory.path(), onDisk ? Engine.Storage.SYNCED_FILE : Engine.Storage.MEMORY, 0);
             try (Workload workload = new Workload(target, options, new Ledger(orders), null, console())) {
                 // Collect now, so that the measurement does not include the GC work caused by loading the table.
                 System.gc();
@@ -173,6 +179,10 @@ public final class WorkloadDriver extends BaseCommand {
     }
 
     private static boolean supports(Engine engine, OrderIndex index) {
-        return engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL || index == OrderIndex.UNIQUE || index == OrderIndex.PLAIN;
+        return engine.isTarn()
+                || engine == Engine.SQLITE
+                || engine == Engine.POSTGRESQL
+                || index == OrderIndex.UNIQUE
+                || index == OrderIndex.PLAIN;
     }
 }
