@@ -16,10 +16,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
@@ -73,6 +75,44 @@ public class SqlScriptTest {
         run(
                 script,
                 () -> DriverManager.getConnection("jdbc:tarn:" + database + ";default_engine=lsm;memtable_size=200B"));
+    }
+
+    /** Expects the same results if DDL reads tables in the background. */
+    @ParameterizedTest
+    @MethodSource("scriptsWithDdl")
+    void returnsExpectedResultsWithOnlineDdl(String name) throws Exception {
+        assumeFalse(ExternalPrograms.ENABLED);
+        String engine = name.length() % 2 == 0 ? "memory" : "lsm";
+        run(
+                SCRIPTS.resolve(name),
+                () -> DriverManager.getConnection(
+                        "jdbc:tarn:" + directory + ";sync=off;online_ddl=prefer;default_engine=" + engine));
+    }
+
+    static List<String> scriptsWithDdl() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String name : scripts()) {
+            if (Files.readString(SCRIPTS.resolve(name)).contains("ALTER TABLE")) {
+                names.add(name);
+            }
+        }
+        return names;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"memory, require", "lsm;memtable_size=200B, require", "memory, ONLINE", "lsm;memtable_size=200B, ONLINE"
+    })
+    void changesSchemaWithoutBlocking(String engine, String form) throws Exception {
+        assumeFalse(ExternalPrograms.ENABLED);
+        String text = Files.readString(SCRIPTS.resolve("schema-changes.sql"));
+        if (form.equals("ONLINE")) {
+            text = Pattern.compile(
+                            "(?ms)^BEGIN;.*?^(?:COMMIT|ROLLBACK);|^((?:ALTER TABLE|CREATE (?:UNIQUE )?INDEX)[^;]*);")
+                    .matcher(text)
+                    .replaceAll(match -> match.group(1) == null ? "$0" : "$1 ONLINE;");
+        }
+        String url = "jdbc:tarn:" + directory.resolve("data") + ";sync=off;online_ddl=require;default_engine=" + engine;
+        run(Files.writeString(directory.resolve("schema-changes.sql"), text), () -> DriverManager.getConnection(url));
     }
 
     /** Runs a script and checks or records its results. The source is called again for each {@code @reopen}. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.ddl.BlockingRequiredException;
@@ -94,7 +93,14 @@ public final class DdlRecorder {
         }
     }
 
-    public DdlPlan plan(List<JobDef> jobs) {
-        return new DdlPlan(locks, work, blockingReason == null ? jobs : List.of(), blockingReason);
+    /** Records a pass over the rows of a table that needs no job, because it excludes no writers. */
+    public void scan(TableDef table, DdlPlan.Work.Kind kind, String name) {
+        if (isShared(table.id())) {
+            work.add(new DdlPlan.Work(table.id(), kind, name));
+        }
+    }
+
+    public DdlPlan plan() {
+        return new DdlPlan(locks, work, statement.catalog(), blockingReason);
     }
 }

@@ -33,6 +33,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
+import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -84,7 +85,8 @@ public final class RunningStatement {
 
     /** Returns whether the statement has left the lock on an object to the cut-over, or is only being explained. */
     public boolean defers(long objectId) {
-        return recorder != null && (recorder.explains() || transaction.deferred().covers(objectId));
+        return recorder != null
+                && (recorder.explains() || transaction.deferred().covers(objectId));
     }
 
     public TransactionState transaction() {
@@ -130,6 +132,9 @@ public final class RunningStatement {
     public TableDef lockForWriting(TableDef planned) {
         if (isUnchanged(planned)) {
             return planned;
+        }
+        if (transaction.deferred().covers(planned.id())) {
+            throw VersionReadView.deferredTableError(planned);
         }
         for (TableDef locked : lockedTables) {
             if (locked == planned) {

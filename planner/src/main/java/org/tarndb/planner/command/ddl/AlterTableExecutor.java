@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.expression.Expression;
@@ -21,13 +21,12 @@ import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.constraint.BoundRowExpression;
-import org.tarndb.planner.constraint.CompiledRowExpression;
+import org.tarndb.planner.constraint.ColumnConversion;
 import org.tarndb.planner.constraint.RowExpressionService;
-import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
@@ -69,7 +68,9 @@ final class AlterTableExecutor {
 
     /** Runs all actions of a statement. */
     static void execute(DdlContext ddl, AlterTable node) {
-        LockMode mode = node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
+        // With ONLINE, the stronger lock leaves a validation to a job, which can be paced and paused.
+        LockMode mode = node.online() == null
+                        && node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
                 ? LockMode.SHARE_UPDATE_EXCLUSIVE
                 : LockMode.ACCESS_EXCLUSIVE;
         SchemaObject target = ddl.lock(node.table(), ddl.actualType(node.table(), node.type()), node.ifExists(), mode);
@@ -194,40 +195,28 @@ final class AlterTableExecutor {
     }
 
     /** Converts a column to its new type or, if {@code value} is not null, computes it for every row. */
-    private void convert(ColumnDef column, @Nullable Expr value) {
+    private void convert(ColumnDef column, @Nullable Expression value) {
         TableDef current = ddl.current(table);
         StatementContext context = ddl.session().context();
         TableAlteration.Using using = null;
-        if (value != null) {
-            CompiledRowExpression compiled = new BoundRowExpression(
-                            value,
-                            IntStream.range(0, current.columns().size()).boxed().toList())
-                    .compile();
-            using = new TableAlteration.Using(value.type(), row -> compiled.evaluate(current.layout(), row, context));
-        }
-        int ordinal = current.ordinalOf(column.name());
-        if (column.domain() != null
-                && column.domain().hasConstraints()
-                && (value != null
-                        || !column.domain()
-                                .equals(current.columns().get(ordinal).domain()))) {
-            TableAlteration.Using source = using != null
-                    ? using
-                    : new TableAlteration.Using(
-                            current.columns().get(ordinal).type(),
-                            row -> current.layout().get(row, ordinal));
-            RowExpr check = domainCheck(column);
-            using = new TableAlteration.Using(column.type(), row -> {
-                Object converted = Casts.assign(
-                        source.value().apply(row),
-                        source.type(),
-                        column.type(),
-                        table.name() + "." + column.name(),
-                        context.session().zone());
-                return check.evaluate(unused -> converted, context);
-            });
-        }
         ColumnDef before = current.columns().get(current.ordinalOf(column.name()));
+        if (value != null
+                || (column.domain() != null
+                        && column.domain().hasConstraints()
+                        && !column.domain().equals(before.domain()))) {
+            Expression source =
+                    value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
+            BindContext names = ddl.newBindContext();
+            ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
+            using = new TableAlteration.Using(
+                    column.type(),
+                    row -> conversion.evaluate(current.layout(), row),
+                    conversion.isReproducible()
+                            ? ddl.store(source, table.name(), current, names).text()
+                            : null,
+                    false,
+                    ddl.lockType(column).domain());
+        }
         alter(new TableAlteration.ChangeType(
                 current.ordinalOf(column.name()),
                 column.type(),
@@ -236,8 +225,25 @@ final class AlterTableExecutor {
                 sql -> ExplicitCasts.keepsResult(sql, before, column.type())));
     }
 
-    private RowExpr domainCheck(ColumnDef column) {
-        return new ColumnValue(0, DomainBinder.checkColumn(column, 0, ddl.newBindContext())).value();
+    /** Adds a column without a rewrite. Returns false if its domain rejects the value, which only a row may report. */
+    private boolean addWithConstant(ColumnDef column, Expr value) {
+        StatementContext context = ddl.session().context();
+        Object missing = Casts.assign(
+                ExprCompiler.compile(value).value(context),
+                value.type(),
+                column.type(),
+                table.name() + "." + column.name(),
+                context.session().zone());
+        try {
+            if (column.domain() != null) {
+                new RowExpr(DomainBinder.checkColumn(column, 0, ddl.newBindContext()))
+                        .evaluate(unused -> missing, context);
+            }
+        } catch (TarnException e) {
+            return false;
+        }
+        alter(new TableAlteration.AddColumn(column, missing));
+        return true;
     }
 
     private void addColumn(AlterTableAction.AddColumn add) {
@@ -251,29 +257,12 @@ final class AlterTableExecutor {
             column = columns.withExpression(
                     column, node.generatedAs(), TableAlterations.withColumn(table, column, null));
         }
-        Expr value = bindDefault(column);
-        if (column.isGenerated() || Exprs.isVolatile(value)) {
+        Expr value =
+                columns.bind(defaultOf(column), column.isGenerated() ? table : null, column, "DEFAULT expressions");
+        if (column.isGenerated() || Exprs.isVolatile(value) || !addWithConstant(column, value)) {
             alter(new TableAlteration.AddColumn(column.withNullable(true), null));
-            convert(column, value);
+            convert(column, defaultOf(column));
             change(column);
-        } else {
-            StatementContext context = ddl.session().context();
-            Object missing = Casts.assign(
-                    ExprCompiler.compile(value).value(context),
-                    value.type(),
-                    column.type(),
-                    table.name() + "." + column.name(),
-                    context.session().zone());
-            try {
-                if (column.domain() != null) {
-                    domainCheck(column).evaluate(unused -> missing, context);
-                }
-            } catch (TarnException e) { // The value matters only if a row receives it.
-                ddl.schema().constraints().checkRows(table, (key, row) -> {
-                    throw e;
-                });
-            }
-            alter(new TableAlteration.AddColumn(column, missing));
         }
         ddl.renames().updateViews(table);
         List<TableConstraint> keys = node.constraints().stream()
@@ -287,12 +276,8 @@ final class AlterTableExecutor {
         keys.forEach(key -> pending.add(new AlterTableAction.AddConstraint(key, false, key.position())));
     }
 
-    private Expr bindDefault(ColumnDef column) {
-        return columns.bind(
-                new SqlParser().parseExpression(Objects.requireNonNullElse(column.effectiveDefault(), "NULL")),
-                column.isGenerated() ? table : null,
-                column,
-                "DEFAULT expressions");
+    private static Expression defaultOf(ColumnDef column) {
+        return new SqlParser().parseExpression(Objects.requireNonNullElse(column.effectiveDefault(), "NULL"));
     }
 
     private void alterColumn(AlterTableAction.AlterColumn action, ColumnDef column) {
@@ -330,7 +315,7 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.SetExpression set) {
             require(column.isGenerated(), action, ErrorCode.OBJECT_NOT_IN_STATE, "is not a generated column");
             ColumnDef changed = columns.withExpression(column, set.value(), table);
-            convert(column, bindDefault(changed));
+            convert(column, defaultOf(changed));
             change(changed);
         }
     }
@@ -439,25 +424,29 @@ final class AlterTableExecutor {
                 set,
                 ErrorCode.DATATYPE_MISMATCH,
                 "cannot be cast automatically to type " + column.type() + " without a USING clause");
+        if (using != null) { // Its errors precede those of the default and the indexes.
+            columns.bind(using, table, column, "transform expressions");
+        }
         ExplicitCasts.add(ddl, table, before, column.type());
         TableDef current = ddl.current(table);
         int ordinal = current.ordinalOf(column.name());
         String defaultSql = current.columns().get(ordinal).defaultSql();
-        Expr value = using == null ? null : columns.bind(using, table, column, "transform expressions");
         if (defaultSql != null) {
-            Expr source = bindRetained(defaultSql, column, set);
+            Expression source = requireAssignable(defaultSql, column, set);
             // A virtual column always shows the value of its expression.
-            value = column.generation() == Generation.VIRTUAL ? source : value;
+            using = column.generation() == Generation.VIRTUAL ? source : using;
         }
         StoredExpressions.validateIndexes(current, ordinal, column.type());
-        convert(column, value);
+        convert(column, using);
         change(ddl.current(table).columns().get(ordinal).withDomain(column.domain()));
     }
 
-    /** Binds the default or generation expression of a column under its new type. */
-    private Expr bindRetained(String sql, ColumnDef column, AlterTableAction.SetDataType action) {
+    /** Parses the default or generation expression of a column, and checks it against the new type. */
+    private Expression requireAssignable(String sql, ColumnDef column, AlterTableAction.SetDataType action) {
+        Expression expression = new SqlParser().parseExpression(sql);
         try {
-            return columns.bind(new SqlParser().parseExpression(sql), table, column, "DEFAULT expressions");
+            columns.bind(expression, table, column, "DEFAULT expressions");
+            return expression;
         } catch (TarnException e) {
             require(
                     e.code() != ErrorCode.DATATYPE_MISMATCH,

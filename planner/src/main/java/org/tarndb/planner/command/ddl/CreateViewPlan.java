@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
@@ -22,9 +21,6 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.References;
-import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.statement.CommandPlan;
-import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -46,19 +42,12 @@ import org.tarndb.txn.view.ReadView;
  *
  * @param planners creates a query planner for the catalog that is current at execution time
  */
-public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementContext, QueryPlanner> planners)
-        implements CommandPlan {
-    @Override
-    public @Nullable Rows run(SessionControl session) {
-        DdlContext.run(session, this::create);
-        return null;
-    }
-
+public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
     private QueryPlanner planner(DdlContext ddl) {
         return planners.apply(ddl.scope().view(), ddl.session().context());
     }
 
-    private void create(DdlContext ddl) {
+    public void create(DdlContext ddl) {
         QueryPlanner planner = planner(ddl);
         PlannedQuery query = planner.context().withFixedLiterals(() -> planner.plan(node.query()));
         List<ColumnDef> columns = TableCommands.columnsOf(ddl, query.columns(), node.columns(), node);
