@@ -1,6 +1,7 @@
 package org.tarndb.cli.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,10 +33,10 @@ final class Migrations {
     /** Starts a change of each table. They take up to a few seconds, so that faults hit them in different phases. */
     Migrations(LocalCluster cluster, Random random, int round) throws InterruptedException {
         this.cluster = cluster;
-        this.marker = "round_" + round;
+        this.marker = "round_" + (round + 1);
         for (String table : ListAppend.TABLES) {
             String alter = "ALTER TABLE " + table + " " + ACTIONS.get(random.nextInt(ACTIONS.size()))
-                    + ", DROP CONSTRAINT IF EXISTS round_" + (round - 1) + ", ADD CONSTRAINT " + marker
+                    + ", DROP CONSTRAINT IF EXISTS round_" + round + ", ADD CONSTRAINT " + marker
                     + " CHECK (items <> '')";
             if (random.nextInt(4) == 0) {
                 LocalNode leader = cluster.leader();
@@ -57,9 +58,11 @@ final class Migrations {
             cluster.run(alter + " ONLINE NOWAIT WITH (max_rows_per_second = " + (rows << shift) + ")");
         } catch (SQLException e) {
             // An earlier attempt with an unknown outcome has started or finished the job.
-            if (!List.of("55006", "42710").contains(e.getSQLState())) {
-                throw e;
+            if (List.of("55006", "42710").contains(e.getSQLState())) {
+                return true;
             }
+            assertTrue(Clients.isExpected(e), e::toString);
+            throw e;
         }
         return true;
     }
