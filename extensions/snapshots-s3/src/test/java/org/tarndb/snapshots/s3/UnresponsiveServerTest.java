@@ -12,14 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.testkit.Interleavings;
-import org.tarndb.storage.testkit.Sweep;
 
 /** Tests that cancellation and query timeouts end a statement while S3 accepts requests but never responds. */
 @Timeout(60)
@@ -131,8 +129,6 @@ class UnresponsiveServerTest {
      */
     @ParameterizedTest
     @EnumSource(names = {"OBJECT_STORE", "H2"})
-    @Tag("both-tiers")
-    @Timeout(300)
     void canceledPublishIsAtomicAtEveryRequest(ManifestDatabase manifests) throws Exception {
         List<String> requests = publishRequests(manifests);
         List<Interleavings.Action> runs = new ArrayList<>();
@@ -143,7 +139,7 @@ class UnresponsiveServerTest {
                 runs.add(() -> publishOnce(manifests, forwarded));
             }
         }
-        Interleavings.inParallel(Sweep.sample(runs, 4).toArray(Interleavings.Action[]::new));
+        Interleavings.inParallel(runs.toArray(Interleavings.Action[]::new));
     }
 
     /** Returns the requests for the second version, which exclude the one-time probe. */
