@@ -111,6 +111,7 @@ public final class StoreMaintenance implements AutoCloseable {
         metrics.gauge(
                 "lsm.cache.capacity", Metrics.BYTES, "Capacity of the block cache", directory.cache()::capacityBytes);
         metrics.counter("lsm.cache.hits", "blocks", "Data blocks found in the cache", directory::cacheHits);
+        metrics.counter("lsm.reads", "blocks", "Data blocks read from files", directory::blockReads);
         metrics.counter("lsm.cache.misses", "blocks", "Data blocks not found in the cache", directory::cacheMisses);
         metrics.counter("lsm.written", Metrics.BYTES, "Data written to runs", directory::writtenBytes);
         metrics.counter("lsm.dumps", "dumps", "Memtables written to runs", dumps::sum);

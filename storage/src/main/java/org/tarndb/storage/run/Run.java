@@ -242,6 +242,7 @@ public final class Run {
     }
 
     Block readData(Block index, int block) {
+        directory.blockReads.increment();
         return readBlock(index.handle(block, 0), 0);
     }
 

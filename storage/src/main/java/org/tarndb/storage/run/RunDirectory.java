@@ -38,6 +38,7 @@ public final class RunDirectory {
     final HandlePool handles;
     final LongAdder cacheHits = new LongAdder();
     final LongAdder cacheMisses = new LongAdder();
+    final LongAdder blockReads = new LongAdder();
     final LongAdder writtenBytes = new LongAdder();
     volatile boolean hasReadErrors;
 
@@ -73,6 +74,10 @@ public final class RunDirectory {
 
     public long cacheHits() {
         return cacheHits.sum();
+    }
+
+    public long blockReads() {
+        return blockReads.sum();
     }
 
     public long cacheMisses() {

@@ -55,7 +55,7 @@ final class DdlExplainer {
             add("Reason", blockingReason);
         }
         if (!rejected) {
-            plan.work().forEach(this::addWork);
+            plan.work().stream().distinct().forEach(this::addWork);
             plan.locks().keySet().forEach(this::addEngineChange);
             addLocks();
         }
@@ -86,7 +86,7 @@ final class DdlExplainer {
                                 .orElse(0));
             case REWRITE ->
                 addWork(
-                        "rewrite for " + name + " the rows and indexes of",
+                        "apply " + name + " by rewriting",
                         table,
                         rewrittenIds.add(table.id()) ? tableBytes(table) : 0);
         }
@@ -145,7 +145,7 @@ final class DdlExplainer {
         for (long id : form == Form.BUILD ? Set.<Long>of() : plan.locks().keySet()) {
             SchemaObject object = committed.catalog().object(id);
             LockMode mode = requireNonNull(plan.locks().get(id));
-            if (object != null && !object.name().isTemporary()) {
+            if (object != null && !object.name().isTemporary() && (object instanceof TableDef || mode != LockMode.ACCESS_SHARE)) {
                 excludes |= mode.excludesWriters();
                 add(
                         "Lock",
