@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.exec.scan.TableScan;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -41,7 +42,9 @@ final class AggregatePlanner {
         Candidate input = planner.plan(aggregate.getInput(), RequiredProperties.NONE);
         Candidate allRows = hashAggregate(aggregate, input, ordered);
         Candidate minMaxByIndex = minMaxByIndex(aggregate);
-        return minMaxByIndex != null && minMaxByIndex.cost() < allRows.cost() ? minMaxByIndex : allRows;
+        // A full scan is cheaper only while the table is tiny.
+        boolean scansAll = input.plan() instanceof TableScan scan && scan.filter() == null && scan.bounds().isAll();
+        return minMaxByIndex != null && (scansAll || minMaxByIndex.cost() < allRows.cost()) ? minMaxByIndex : allRows;
     }
 
     private static boolean isUngrouped(Aggregate aggregate) {

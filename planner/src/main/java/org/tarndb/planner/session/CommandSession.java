@@ -109,7 +109,9 @@ final class CommandSession implements SessionControl {
     @Override
     public void write(Consumer<StatementScope> body) {
         session.executor().write(false, cancellation(), transaction -> {
-            transaction.cutOver(cancellation());
+            if (prepared.planned().plan().operators() == null) { // Otherwise, MigrationRules has seen its tables.
+                transaction.cutOver(cancellation());
+            }
             return transaction.execute(description(), cancellation(), authorized(body));
         });
     }

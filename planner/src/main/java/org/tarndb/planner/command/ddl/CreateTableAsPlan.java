@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +64,9 @@ public final class CreateTableAsPlan implements CommandPlan {
     @Override
     public List<String> explain(Explainer explainer) {
         Plan query = operators();
-        return query == null ? List.of() : explainer.format("CREATE TABLE", query);
+        List<String> lines = new ArrayList<>(query == null ? List.of("CREATE TABLE") : explainer.format("CREATE TABLE", query));
+        lines.add("  Writers: do not wait");
+        return lines;
     }
 
     @Override

@@ -40,7 +40,7 @@ public interface SessionControl {
 
     /**
      * Runs {@code body} in the session's transaction, or in a new one in auto-commit mode. The body runs again if the
-     * statement is restarted. The transaction first takes any locks that it has deferred.
+     * statement is restarted. The transaction first takes the deferred locks that the body may need.
      */
     void write(Consumer<StatementScope> body);
 
