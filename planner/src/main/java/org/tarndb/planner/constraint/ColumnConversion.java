@@ -1,5 +1,7 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Call;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
@@ -30,7 +32,8 @@ public final class ColumnConversion implements RowExpression {
     private final ColumnDef column;
     private final String label;
     private final EvaluationContext context;
-    private final boolean reproducible;
+    private final Input input;
+    private final boolean namesItsSequences;
 
     /** @param value an expression whose column references are the ordinals of the table */
     ColumnConversion(TableDef table, Expr value, ColumnDef column, BindContext names, EvaluationContext context) {
@@ -42,8 +45,12 @@ public final class ColumnConversion implements RowExpression {
         this.column = column;
         this.label = table.name() + "." + column.name();
         this.context = context;
-        this.reproducible =
-                Exprs.input(value) != Input.SESSION && (check == null || Exprs.input(check) != Input.SESSION);
+        this.input = check != null && Exprs.input(check) == Input.SESSION ? Input.SESSION : Exprs.input(value);
+        this.namesItsSequences = !Exprs.contains(
+                value,
+                part -> part instanceof Call call
+                        && call.function().sqlName().equals("nextval")
+                        && !(call.arguments().get(0) instanceof Literal));
     }
 
     /** Binds an expression over the columns of a table, as in a USING clause. */
@@ -56,7 +63,12 @@ public final class ColumnConversion implements RowExpression {
 
     /** Returns whether a background job, which knows only the time and the time zone, gets the same results. */
     public boolean isReproducible() {
-        return reproducible;
+        return input.compareTo(Input.CLOCK) <= 0;
+    }
+
+    /** Returns whether the value is volatile but independent of the row, and a job can evaluate it without a session. */
+    public boolean isFill() {
+        return input == Input.LEADER && columns().isEmpty() && namesItsSequences;
     }
 
     @Override
@@ -71,6 +83,11 @@ public final class ColumnConversion implements RowExpression {
 
     @Override
     public @Nullable Object evaluate(RowLayout layout, byte[] row) {
+        return evaluate(layout, row, context);
+    }
+
+    @Nullable
+    Object evaluate(RowLayout layout, byte[] row, EvaluationContext context) {
         Object assigned = Casts.assign(
                 value.evaluate(layout, row, context),
                 value.type(),

@@ -37,7 +37,7 @@ public record RowEvaluationContext(
 
     @Override
     public Entropy entropy() {
-        throw unavailable();
+        return session.services().env().entropy();
     }
 
     @Override

@@ -1,5 +1,15 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.SessionServices;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.env.Env;
+import java.util.function.ToLongFunction;
+import java.util.Random;
+import java.util.HashMap;
+import java.util.Map;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -74,9 +84,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     @Override
     public RowExpression compile(
             TableDef table, String sql, @Nullable ColumnDef assignedTo, JobDef.Environment environment) {
-        EvaluationContext context = new RowEvaluationContext(
-                RowEvaluationContext.INSTANCE.session().withZone(environment.zone()),
-                DateTimes.toInstant(environment.nowMicros()));
+        EvaluationContext context = contextOf(environment, SessionServices.NONE);
         Expression node = parseCached(sql).node;
         if (assignedTo == null) {
             BoundRowExpression condition = new RowExpressionBinder(table, "check constraint", node).bindCheck();
@@ -90,14 +98,60 @@ public final class RowExpressionService implements RowExpressionCompiler {
                     BindContext.of(Catalog.empty(), SearchPath.DEFAULT),
                     context);
         }
-        Catalog types = Catalog.empty();
-        for (SchemaObject type : environment.objects()) {
-            types = types.withSchema(type.name().schema()).withObject(type);
-        }
-        ColumnConversion conversion =
-                ColumnConversion.bind(table, node, assignedTo, BindContext.of(types, SearchPath.DEFAULT), context);
+        ColumnConversion conversion = ColumnConversion.bind(table, node, assignedTo, namesOf(environment), context);
         requireReproducible(conversion.isReproducible(), sql);
         return conversion;
+    }
+
+    @Override
+    public VolatileDefault compileDefault(TableDef table, int ordinal, String sql, JobDef.Environment environment) {
+        BindContext names = namesOf(environment);
+        ColumnConversion conversion = ColumnConversion.bind(
+                table, parseCached(sql).node, table.columns().get(ordinal), names, RowEvaluationContext.INSTANCE);
+        byte[] anyRow = table.layout().encode(new @Nullable Object[table.columns().size()]);
+        Map<String, SequenceDef> sequences = new HashMap<>();
+        for (SequenceDef sequence : names.names().catalog().objects(SequenceDef.class)) {
+            sequences.put(NameResolver.print(sequence.name()), sequence);
+        }
+        return (env, nextValue) -> conversion.evaluate(
+                table.layout(), anyRow, contextOf(environment, new FillServices(env, sequences, nextValue)));
+    }
+
+    /** What the functions of {@link Input#LEADER} need instead of a session. */
+    private record FillServices(Env env, Map<String, SequenceDef> sequences, ToLongFunction<SequenceDef> counters)
+            implements SessionServices {
+        @Override
+        public long nextValue(String name, Cancellation cancellation) {
+            SequenceDef sequence = sequences.get(name);
+            if (sequence == null) {
+                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "a job cannot use sequence " + name);
+            }
+            return counters.applyAsLong(sequence);
+        }
+
+        @Override
+        public Random random() {
+            return new Random(env.entropy().nextLong());
+        }
+
+        @Override
+        public long ascendingMicros() {
+            return DateTimes.toMicros(env.clock().now());
+        }
+    }
+
+    private static EvaluationContext contextOf(JobDef.Environment environment, SessionServices services) {
+        return new RowEvaluationContext(
+                new SessionInfo("", SearchPath.DEFAULT, Catalog.SQL_NAME, environment.zone(), services),
+                DateTimes.toInstant(environment.nowMicros()));
+    }
+
+    private static BindContext namesOf(JobDef.Environment environment) {
+        Catalog catalog = Catalog.empty();
+        for (SchemaObject object : environment.objects()) {
+            catalog = catalog.withSchema(object.name().schema()).withObject(object);
+        }
+        return BindContext.of(catalog, SearchPath.DEFAULT);
     }
 
     private static void requireReproducible(boolean reproducible, String sql) {

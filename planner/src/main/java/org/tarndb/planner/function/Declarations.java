@@ -118,8 +118,13 @@ public final class Declarations {
 
         /** States that the result can change with every call, or that the function has side effects. */
         public Declaration volatileResult() {
+            return volatileResult(Input.SESSION);
+        }
+
+        /** States that the function is volatile, and reads no more than the given state. */
+        public Declaration volatileResult(Input read) {
             volatility = Volatility.VOLATILE;
-            input = Input.SESSION;
+            input = read;
             return this;
         }
     }

@@ -34,6 +34,8 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
         TIME_ZONE,
         /** The start time of the transaction. */
         CLOCK,
+        /** Random numbers, the actual time and sequences, which a job reads once for each row, on the leader. */
+        LEADER,
         /** Anything else, which a background job cannot reproduce. */
         SESSION
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.error.Cancellation;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -68,6 +69,11 @@ public interface SessionServices {
 
     default SessionCatalog catalog() {
         throw noSession();
+    }
+
+    /** Advances the sequence with a name, and returns its new value. */
+    default long nextValue(String sequence, Cancellation cancellation) {
+        return catalog().nextValue(sequence, cancellation);
     }
 
     /** Returns the current privileges of the session's current user. */

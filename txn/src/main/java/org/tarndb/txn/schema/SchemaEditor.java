@@ -233,7 +233,7 @@ public final class SchemaEditor {
 
     /** Replaces a locked sequence and copies its counter, so that a rollback also undoes the values drawn meanwhile. */
     public void continueSequence(SequenceDef sequence, SequencePosition position) {
-        if (statement.defers(sequence.id())) {
+        if (statement.defers(sequence.id()) || transaction.context().sequences.isUsedByJob(sequence)) {
             replaceObject(sequence); // Others keep drawing values until the cut-over.
             return;
         }

@@ -73,6 +73,11 @@ public final class Sequences {
         }
     }
 
+    /** Returns whether a job fills a column from the counter of a sequence. */
+    public boolean isUsedByJob(SequenceDef sequence) {
+        return ofJobs(pipeline.tip()).anyMatch(filled -> filled.counterId() == sequence.counterId());
+    }
+
     private static Stream<SequenceDef> ofJobs(DatabaseVersion version) {
         return version.catalog().tablesWithJobs().stream()
                 .flatMap(table -> table.jobs().stream())

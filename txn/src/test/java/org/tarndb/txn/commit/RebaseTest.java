@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.storage.codec.RowLayout;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -95,6 +96,23 @@ class RebaseTest {
                             .allMatch(result -> result.isOk()),
                     "seed " + seed);
         }
+    }
+
+    /** A job fills rows without locking them. */
+    @Test
+    void keepsOwnRowThatWasFilledMeanwhile() {
+        DatabaseVersion base = apply(empty(), put(put(WriteSet.EMPTY, 1, 1L), 2, 2L));
+        WriteSet own = put(WriteSet.EMPTY, 1, 5L);
+        WriteSet fills = WriteSet.EMPTY;
+        for (long a = 1; a <= 2; a++) {
+            fills = fills.put(1, TABLE.keyCodec().encode(a), RowLayout.withFill(row(a, a), 9, new byte[] {1}));
+        }
+        DatabaseVersion tip = apply(base, fills);
+
+        DatabaseVersion rebased = Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 1_000);
+
+        assertNotNull(rebased);
+        assertEquals(contents(apply(tip, own)), contents(rebased));
     }
 
     /** A cascading rollback moves the tip backward. */

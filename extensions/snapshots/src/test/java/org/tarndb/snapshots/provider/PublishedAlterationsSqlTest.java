@@ -2,6 +2,7 @@ package org.tarndb.snapshots.provider;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Test;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -84,6 +85,9 @@ class PublishedAlterationsSqlTest {
                         "ALTER TABLE t ALTER COLUMN s TYPE DECIMAL(9, 3)",
                         "ALTER TABLE t ALTER COLUMN k TYPE BIGINT",
                         "ALTER TABLE t ALTER COLUMN k TYPE DECIMAL(9, 0)",
+                        "ALTER TABLE t ALTER n TYPE INT USING -n ONLINE",
+                        "ALTER TABLE t ALTER k TYPE INT USING 23 - k ONLINE",
+                        "ALTER TABLE t DROP CONSTRAINT t_pkey, ADD id serial PRIMARY KEY ONLINE",
                         "ALTER TABLE t DROP CONSTRAINT t_pkey;ALTER TABLE t ADD CONSTRAINT t_pkey PRIMARY KEY (k)",
                         "ALTER TABLE t ALTER COLUMN g TYPE VARCHAR(20);ALTER TABLE t ALTER COLUMN c TYPE DECIMAL(12, 4)"),
                 3);
@@ -94,6 +98,24 @@ class PublishedAlterationsSqlTest {
     @Tag("both-tiers")
     void publishesAfterTableRewrite(String alteration) throws SQLException {
         publishAround("g", alteration);
+    }
+
+    @Test
+    void publishesWhileColumnIsFilled() throws Exception {
+        try (SqlClient sql = open()) {
+            create(sql);
+            publish(sql, "g");
+            sql.run("ALTER TABLE t ADD id serial, ALTER n TYPE INT USING -n ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+            sql.run("UPDATE t SET n = 7 WHERE k > 20");
+            publish(sql, "g");
+            sql.run("ALTER JOB t SET (max_rows_per_second = DEFAULT)");
+            sql.await("the job", () -> sql.query("SELECT 1 FROM information_schema.tarn_jobs WHERE ended IS NULL").isEmpty());
+            publish(sql, "g");
+            checkVersions(sql);
+            assertEquals(
+                    sql.query("SELECT k, id FROM t ORDER BY k"),
+                    sql.query("SELECT k, id FROM snapshot('" + directory.resolve("published") + "') ORDER BY k"));
+        }
     }
 
     static List<String> partitionColumnChanges() {

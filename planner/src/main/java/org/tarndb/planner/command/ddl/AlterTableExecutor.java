@@ -2,6 +2,9 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.StoredSql;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
@@ -59,7 +62,11 @@ final class AlterTableExecutor {
     /** The statement's remaining actions. The foreign keys of a new column are appended. */
     private final Queue<AlterTableAction> pending;
 
-    private AlterTableExecutor(DdlContext ddl, TableDef table, Queue<AlterTableAction> pending) {
+    /** The IDs of the sequences from which the statement has drawn the values of a column. */
+    private final Set<Long> usedSequences;
+
+    private AlterTableExecutor(DdlContext ddl, TableDef table, Queue<AlterTableAction> pending, Set<Long> usedSequences) {
+        this.usedSequences = usedSequences;
         this.pending = pending;
         this.ddl = ddl;
         this.table = table;
@@ -81,12 +88,13 @@ final class AlterTableExecutor {
         Queue<AlterTableAction> pending = new ArrayDeque<>(node.actions().stream()
                 .sorted(Comparator.comparingInt(AlterTableExecutor::pass))
                 .toList());
+        Set<Long> usedSequences = new HashSet<>();
         for (AlterTableAction action; (action = pending.poll()) != null; ) {
             SchemaObject current = Objects.requireNonNull(ddl.catalog().object(target.id()));
             if (action instanceof AlterTableAction.RenameColumn rename) {
                 renameColumn(ddl, current, rename);
             } else if (current instanceof TableDef table) {
-                new AlterTableExecutor(ddl, table, pending).run(action);
+                new AlterTableExecutor(ddl, table, pending, usedSequences).run(action);
             } else {
                 throw errorAt(
                         action,
@@ -208,13 +216,14 @@ final class AlterTableExecutor {
                     value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
             BindContext names = ddl.newBindContext();
             ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
+            boolean fill = lockSequences(ObjectReferences.inRowExpression(source, current, names.names(), names.coercer()))
+                    && conversion.isFill()
+                    && !context.session().services().isSeeded();
             using = new TableAlteration.Using(
                     column.type(),
                     row -> conversion.evaluate(current.layout(), row),
-                    conversion.isReproducible()
-                            ? ddl.store(source, table.name(), current, names).text()
-                            : null,
-                    false,
+                    fill || conversion.isReproducible() ? ddl.store(source, table.name(), current, names).text() : null,
+                    fill,
                     ddl.lockType(column).domain());
         }
         alter(new TableAlteration.ChangeType(
@@ -223,6 +232,28 @@ final class AlterTableExecutor {
                 context.session().zone(),
                 using,
                 sql -> ExplicitCasts.keepsResult(sql, before, column.type())));
+    }
+
+    /**
+     * Locks the sequences of a column's new value as {@code nextval} would. Returns whether the user may advance them,
+     * which a job does not check again.
+     */
+    private boolean lockSequences(StoredSql value) {
+        boolean permitted = true;
+        for (ObjectAddress used : Set.copyOf(value.uses())) {
+            if (ddl.catalog().object(used.id()) instanceof SequenceDef sequence) {
+                // PostgreSQL computes all columns of a row together, but Tarn computes one column after another.
+                if (!usedSequences.add(sequence.id())) {
+                    throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot use " + sequence.describe() + " for the values of several columns")
+                            .withHint("Add the columns in separate statements.");
+                }
+                ddl.schema().lock(sequence, LockMode.ROW_EXCLUSIVE);
+                Authorizer user = ddl.latestAuthorizer();
+                permitted &= !sequence.name().isTemporary()
+                        && (user.has(sequence, Privilege.USAGE) || user.has(sequence, Privilege.UPDATE));
+            }
+        }
+        return permitted;
     }
 
     /** Adds a column without a rewrite. Returns false if its domain rejects the value, which only a row may report. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.planner.function.Function.Input;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -152,17 +153,17 @@ final class MathFunctions implements FunctionLibrary {
                         "random rand() -> float8",
                         "Random value that is at least 0 and less than 1.",
                         a -> generator(a).nextDouble())
-                .volatileResult();
+                .volatileResult(Input.LEADER);
         d.scalar(
                         "random(min T, max T) -> T for integer, bigint, numeric",
                         "Random value between inclusive bounds.",
                         a -> toResult(randomBetween(a), a))
-                .volatileResult();
+                .volatileResult(Input.LEADER);
         d.scalar(
                         "random_normal(mean float8 = 0, stddev float8 = 1) -> float8",
                         "Normally distributed random value.",
                         a -> a.real(0) + a.real(1) * generator(a).nextGaussian())
-                .volatileResult();
+                .volatileResult(Input.LEADER);
         d.scalar(
                         "setseed(float8) -> text",
                         "Seeds the session's random numbers with a value from -1 to 1.",

@@ -73,7 +73,7 @@ final class SystemFunctions implements FunctionLibrary {
                         a -> DateTimes.toMicros(a.context().statementTime()))
                 .stable();
         d.scalar("clock_timestamp() -> timestamptz", "Actual current time.", SystemFunctions::clockTime)
-                .volatileResult();
+                .volatileResult(Input.LEADER);
         d.scalar("pg_sleep(seconds float8) -> text", "Waits, and returns an empty string.", a -> sleep(a, a.real(0)))
                 .volatileResult();
         d.scalar(
@@ -88,9 +88,9 @@ final class SystemFunctions implements FunctionLibrary {
                         "gen_random_uuid uuidv4 uuid_generate_v4 random_uuid() -> uuid",
                         "Random UUID.",
                         a -> a.context().entropy().nextUuid())
-                .volatileResult();
+                .volatileResult(Input.LEADER);
         d.scalar("uuidv7([shift interval]) -> uuid", "Time-ordered UUID.", SystemFunctions::timeOrderedUuid)
-                .volatileResult();
+                .volatileResult(Input.LEADER);
         d.scalar(
                         "uuid_extract_version(uuid) -> smallint",
                         "Version of an RFC 9562 UUID.",
