@@ -1,6 +1,5 @@
 package org.tarndb.planner.optimizer;
 
-import org.tarndb.planner.exec.scan.TableScan;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -43,7 +42,7 @@ final class AggregatePlanner {
         Candidate allRows = hashAggregate(aggregate, input, ordered);
         Candidate minMaxByIndex = minMaxByIndex(aggregate);
         // A full scan is cheaper only while the table is tiny.
-        boolean scansAll = input.plan() instanceof TableScan scan && scan.filter() == null && scan.bounds().isAll();
+        boolean scansAll = isWholeTable(aggregate.getInput());
         return minMaxByIndex != null && (scansAll || minMaxByIndex.cost() < allRows.cost()) ? minMaxByIndex : allRows;
     }
 
@@ -76,6 +75,10 @@ final class AggregatePlanner {
         CatalogTable table =
                 allRows && input.getTable() != null ? input.getTable().unwrap(CatalogTable.class) : null;
         return table == null ? null : new Candidate(table.applyAsOf(new CountRows(table.table())), 1, true);
+    }
+
+    private static boolean isWholeTable(RelNode node) {
+        return node instanceof TableScan || (node instanceof Project project && isWholeTable(project.getInput()));
     }
 
     /** Plans MIN or MAX as {@code ORDER BY x LIMIT 1} over non-NULL values. Returns null if that would need a sort. */

@@ -64,7 +64,8 @@ public final class CreateTableAsPlan implements CommandPlan {
     @Override
     public List<String> explain(Explainer explainer) {
         Plan query = operators();
-        List<String> lines = new ArrayList<>(query == null ? List.of("CREATE TABLE") : explainer.format("CREATE TABLE", query));
+        List<String> lines =
+                new ArrayList<>(query == null ? List.of("CREATE TABLE") : explainer.format("CREATE TABLE", query));
         lines.add("  Writers: do not wait");
         return lines;
     }

@@ -85,10 +85,7 @@ final class DdlExplainer {
                                 .max()
                                 .orElse(0));
             case REWRITE ->
-                addWork(
-                        "apply " + name + " by rewriting",
-                        table,
-                        rewrittenIds.add(table.id()) ? tableBytes(table) : 0);
+                addWork("apply " + name + " by rewriting", table, rewrittenIds.add(table.id()) ? tableBytes(table) : 0);
         }
     }
 
@@ -145,7 +142,9 @@ final class DdlExplainer {
         for (long id : form == Form.BUILD ? Set.<Long>of() : plan.locks().keySet()) {
             SchemaObject object = committed.catalog().object(id);
             LockMode mode = requireNonNull(plan.locks().get(id));
-            if (object != null && !object.name().isTemporary() && (object instanceof TableDef || mode != LockMode.ACCESS_SHARE)) {
+            if (object != null
+                    && !object.name().isTemporary()
+                    && (object instanceof TableDef || mode != LockMode.ACCESS_SHARE)) {
                 excludes |= mode.excludesWriters();
                 add(
                         "Lock",
