@@ -1,19 +1,41 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.SessionServices;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.env.Env;
+import java.util.function.ToLongFunction;
+import java.util.Random;
+import java.util.HashMap;
+import java.util.Map;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Function.Input;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.RowExpressionCompiler;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -57,6 +79,85 @@ public final class RowExpressionService implements RowExpressionCompiler {
         CompiledRowExpression compiled = compileCached(table, new Key(sql, names, types, TypeDef.usedBy(types)));
         return compiled.withColumns(
                 compiled.columns().stream().map(ordinals::get).toList());
+    }
+
+    @Override
+    public RowExpression compile(
+            TableDef table, String sql, @Nullable ColumnDef assignedTo, JobDef.Environment environment) {
+        EvaluationContext context = contextOf(environment, SessionServices.NONE);
+        Expression node = parseCached(sql).node;
+        if (assignedTo == null) {
+            BoundRowExpression condition = new RowExpressionBinder(table, "check constraint", node).bindCheck();
+            // Writers would compare their rows with the time at which the job started.
+            requireReproducible(Exprs.input(condition.expr()) == Input.TIME_ZONE, sql);
+            ColumnDef result = new ColumnDef("condition", SqlType.BOOLEAN, true, null);
+            return new ColumnConversion(
+                    table,
+                    Exprs.remapColumns(condition.expr(), condition.columns()::get),
+                    result,
+                    BindContext.of(Catalog.empty(), SearchPath.DEFAULT),
+                    context);
+        }
+        ColumnConversion conversion = ColumnConversion.bind(table, node, assignedTo, namesOf(environment), context);
+        requireReproducible(conversion.isReproducible(), sql);
+        return conversion;
+    }
+
+    @Override
+    public VolatileDefault compileDefault(TableDef table, int ordinal, String sql, JobDef.Environment environment) {
+        BindContext names = namesOf(environment);
+        ColumnConversion conversion = ColumnConversion.bind(
+                table, parseCached(sql).node, table.columns().get(ordinal), names, RowEvaluationContext.INSTANCE);
+        byte[] anyRow = table.layout().encode(new @Nullable Object[table.columns().size()]);
+        Map<String, SequenceDef> sequences = new HashMap<>();
+        for (SequenceDef sequence : names.names().catalog().objects(SequenceDef.class)) {
+            sequences.put(NameResolver.print(sequence.name()), sequence);
+        }
+        return (env, nextValue) -> conversion.evaluate(
+                table.layout(), anyRow, contextOf(environment, new FillServices(env, sequences, nextValue)));
+    }
+
+    /** What the functions of {@link Input#LEADER} need instead of a session. */
+    private record FillServices(Env env, Map<String, SequenceDef> sequences, ToLongFunction<SequenceDef> counters)
+            implements SessionServices {
+        @Override
+        public long nextValue(String name, Cancellation cancellation) {
+            SequenceDef sequence = sequences.get(name);
+            if (sequence == null) {
+                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "a job cannot use sequence " + name);
+            }
+            return counters.applyAsLong(sequence);
+        }
+
+        @Override
+        public Random random() {
+            return new Random(env.entropy().nextLong());
+        }
+
+        @Override
+        public long ascendingMicros() {
+            return DateTimes.toMicros(env.clock().now());
+        }
+    }
+
+    private static EvaluationContext contextOf(JobDef.Environment environment, SessionServices services) {
+        return new RowEvaluationContext(
+                new SessionInfo("", SearchPath.DEFAULT, Catalog.SQL_NAME, environment.zone(), services),
+                DateTimes.toInstant(environment.nowMicros()));
+    }
+
+    private static BindContext namesOf(JobDef.Environment environment) {
+        Catalog catalog = Catalog.empty();
+        for (SchemaObject object : environment.objects()) {
+            catalog = catalog.withSchema(object.name().schema()).withObject(object);
+        }
+        return BindContext.of(catalog, SearchPath.DEFAULT);
+    }
+
+    private static void requireReproducible(boolean reproducible, String sql) {
+        if (!reproducible) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "the result of " + sql + " varies");
+        }
     }
 
     private static Parsed parseCached(String sql) {

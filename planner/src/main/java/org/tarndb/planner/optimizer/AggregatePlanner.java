@@ -41,7 +41,9 @@ final class AggregatePlanner {
         Candidate input = planner.plan(aggregate.getInput(), RequiredProperties.NONE);
         Candidate allRows = hashAggregate(aggregate, input, ordered);
         Candidate minMaxByIndex = minMaxByIndex(aggregate);
-        return minMaxByIndex != null && minMaxByIndex.cost() < allRows.cost() ? minMaxByIndex : allRows;
+        // A full scan is cheaper only while the table is tiny.
+        boolean scansAll = isWholeTable(aggregate.getInput());
+        return minMaxByIndex != null && (scansAll || minMaxByIndex.cost() < allRows.cost()) ? minMaxByIndex : allRows;
     }
 
     private static boolean isUngrouped(Aggregate aggregate) {
@@ -73,6 +75,10 @@ final class AggregatePlanner {
         CatalogTable table =
                 allRows && input.getTable() != null ? input.getTable().unwrap(CatalogTable.class) : null;
         return table == null ? null : new Candidate(table.applyAsOf(new CountRows(table.table())), 1, true);
+    }
+
+    private static boolean isWholeTable(RelNode node) {
+        return node instanceof TableScan || (node instanceof Project project && isWholeTable(project.getInput()));
     }
 
     /** Plans MIN or MAX as {@code ORDER BY x LIMIT 1} over non-NULL values. Returns null if that would need a sort. */

@@ -1,10 +1,8 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.txn.ddl.DdlPlan;
-import java.util.function.Consumer;
-import org.tarndb.storage.version.DatabaseVersion;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -19,17 +17,20 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
@@ -146,7 +147,11 @@ public final class ConstraintEditor {
     }
 
     private boolean hasRows(TableDef table) {
-        return transaction.viewOf(statement.tip()).table(table).scan(KeyRange.all(), false).next();
+        return transaction
+                .viewOf(statement.tip())
+                .table(table)
+                .scan(KeyRange.all(), false)
+                .next();
     }
 
     /**
@@ -162,6 +167,7 @@ public final class ConstraintEditor {
         for (CheckDef check : table.checks()) {
             if (check.name().equals(name)) {
                 if (!check.validated()) {
+                    recordScan(table, DdlPlan.Work.Kind.CHECK, name);
                     validate(table, check, statement.defers(table.id()));
                 }
                 return;
@@ -171,6 +177,7 @@ public final class ConstraintEditor {
             if (key.name().equals(name)) {
                 requireNotBeingBuilt(key);
                 if (!key.isValidated()) {
+                    recordScan(table, DdlPlan.Work.Kind.FOREIGN_KEY, name);
                     statement.lock(LockKey.table(key.referencedTableId()), LockMode.ROW_SHARE);
                     scanTip(tip -> addAndValidate(table, key.withState(ForeignKeyState.ACTIVE)));
                 }
@@ -180,6 +187,13 @@ public final class ConstraintEditor {
         throw new TarnException(
                 ErrorCode.WRONG_OBJECT_TYPE,
                 "constraint \"" + name + "\" is not a foreign key, check, or not-null constraint");
+    }
+
+    private void recordScan(TableDef table, DdlPlan.Work.Kind kind, String name) {
+        DdlRecorder recorder = statement.recorder();
+        if (recorder != null) {
+            recorder.scan(table, kind, name);
+        }
     }
 
     private void validate(TableDef table, CheckDef check, boolean deferred) {

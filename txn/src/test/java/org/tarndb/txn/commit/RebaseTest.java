@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.storage.codec.RowLayout;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -59,8 +60,7 @@ class RebaseTest {
     }
 
     private static DatabaseVersion empty() {
-        return ChangeApplier.apply(
-                DatabaseVersion.empty(), Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)));
+        return ChangeApplier.apply(DatabaseVersion.empty(), Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)));
     }
 
     private static DatabaseVersion apply(DatabaseVersion version, WriteSet writeSet) {
@@ -96,6 +96,23 @@ class RebaseTest {
                             .allMatch(result -> result.isOk()),
                     "seed " + seed);
         }
+    }
+
+    /** A job fills rows without locking them. */
+    @Test
+    void keepsOwnRowThatWasFilledMeanwhile() {
+        DatabaseVersion base = apply(empty(), put(put(WriteSet.EMPTY, 1, 1L), 2, 2L));
+        WriteSet own = put(WriteSet.EMPTY, 1, 5L);
+        WriteSet fills = WriteSet.EMPTY;
+        for (long a = 1; a <= 2; a++) {
+            fills = fills.put(1, TABLE.keyCodec().encode(a), RowLayout.withFill(row(a, a), 9, new byte[] {1}));
+        }
+        DatabaseVersion tip = apply(base, fills);
+
+        DatabaseVersion rebased = Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 1_000);
+
+        assertNotNull(rebased);
+        assertEquals(contents(apply(tip, own)), contents(rebased));
     }
 
     /** A cascading rollback moves the tip backward. */
@@ -140,8 +157,7 @@ class RebaseTest {
         WriteSet own = put(WriteSet.EMPTY, 1, 7L);
         IndexDef late = new IndexDef(
                 9, "late", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING);
-        DatabaseVersion registered =
-                ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.CreateIndex(late)));
+        DatabaseVersion registered = ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.CreateIndex(late)));
         assertNull(Rebase.onto(base, apply(base, own), registered, Changes.ofRows(own), 1_000));
         TableVersion table = registered.table(1);
         assertNotNull(table);
@@ -158,8 +174,8 @@ class RebaseTest {
         DatabaseVersion base = ChangeApplier.apply(
                 apply(empty(), put(WriteSet.EMPTY, 2, 5L)),
                 Changes.ofCatalog(new CatalogChange.CreateIndex(replacement)));
-        DatabaseVersion tip = ChangeApplier.apply(
-                base, Changes.ofCatalog(new CatalogChange.ActivateIndex(replacement)));
+        DatabaseVersion tip =
+                ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.ActivateIndex(replacement)));
         WriteSet own = put(WriteSet.EMPTY, 1, 7L);
         assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 1_000));
         assertNull(
@@ -172,8 +188,7 @@ class RebaseTest {
     void rejectsDuplicateBeyondBuildCursor() {
         IndexDef late =
                 new IndexDef(9, "late", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING);
-        DatabaseVersion base =
-                ChangeApplier.apply(empty(), Changes.ofCatalog(new CatalogChange.CreateIndex(late)));
+        DatabaseVersion base = ChangeApplier.apply(empty(), Changes.ofCatalog(new CatalogChange.CreateIndex(late)));
         WriteSet own = put(put(WriteSet.EMPTY, 1, 7L), 3, 8L);
         DatabaseVersion applied = apply(base, own);
         DatabaseVersion tip = apply(base, put(WriteSet.EMPTY, 2, 7L));

@@ -2,6 +2,9 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.StoredSql;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,8 +13,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.expression.Expression;
@@ -21,13 +24,12 @@ import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.constraint.BoundRowExpression;
-import org.tarndb.planner.constraint.CompiledRowExpression;
+import org.tarndb.planner.constraint.ColumnConversion;
 import org.tarndb.planner.constraint.RowExpressionService;
-import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
@@ -60,7 +62,11 @@ final class AlterTableExecutor {
     /** The statement's remaining actions. The foreign keys of a new column are appended. */
     private final Queue<AlterTableAction> pending;
 
-    private AlterTableExecutor(DdlContext ddl, TableDef table, Queue<AlterTableAction> pending) {
+    /** The IDs of the sequences from which the statement has drawn the values of a column. */
+    private final Set<Long> usedSequences;
+
+    private AlterTableExecutor(DdlContext ddl, TableDef table, Queue<AlterTableAction> pending, Set<Long> usedSequences) {
+        this.usedSequences = usedSequences;
         this.pending = pending;
         this.ddl = ddl;
         this.table = table;
@@ -69,7 +75,9 @@ final class AlterTableExecutor {
 
     /** Runs all actions of a statement. */
     static void execute(DdlContext ddl, AlterTable node) {
-        LockMode mode = node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
+        // With ONLINE, the stronger lock leaves a validation to a job, which can be paced and paused.
+        LockMode mode = node.online() == null
+                        && node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
                 ? LockMode.SHARE_UPDATE_EXCLUSIVE
                 : LockMode.ACCESS_EXCLUSIVE;
         SchemaObject target = ddl.lock(node.table(), ddl.actualType(node.table(), node.type()), node.ifExists(), mode);
@@ -80,12 +88,13 @@ final class AlterTableExecutor {
         Queue<AlterTableAction> pending = new ArrayDeque<>(node.actions().stream()
                 .sorted(Comparator.comparingInt(AlterTableExecutor::pass))
                 .toList());
+        Set<Long> usedSequences = new HashSet<>();
         for (AlterTableAction action; (action = pending.poll()) != null; ) {
             SchemaObject current = Objects.requireNonNull(ddl.catalog().object(target.id()));
             if (action instanceof AlterTableAction.RenameColumn rename) {
                 renameColumn(ddl, current, rename);
             } else if (current instanceof TableDef table) {
-                new AlterTableExecutor(ddl, table, pending).run(action);
+                new AlterTableExecutor(ddl, table, pending, usedSequences).run(action);
             } else {
                 throw errorAt(
                         action,
@@ -194,40 +203,29 @@ final class AlterTableExecutor {
     }
 
     /** Converts a column to its new type or, if {@code value} is not null, computes it for every row. */
-    private void convert(ColumnDef column, @Nullable Expr value) {
+    private void convert(ColumnDef column, @Nullable Expression value) {
         TableDef current = ddl.current(table);
         StatementContext context = ddl.session().context();
         TableAlteration.Using using = null;
-        if (value != null) {
-            CompiledRowExpression compiled = new BoundRowExpression(
-                            value,
-                            IntStream.range(0, current.columns().size()).boxed().toList())
-                    .compile();
-            using = new TableAlteration.Using(value.type(), row -> compiled.evaluate(current.layout(), row, context));
-        }
-        int ordinal = current.ordinalOf(column.name());
-        if (column.domain() != null
-                && column.domain().hasConstraints()
-                && (value != null
-                        || !column.domain()
-                                .equals(current.columns().get(ordinal).domain()))) {
-            TableAlteration.Using source = using != null
-                    ? using
-                    : new TableAlteration.Using(
-                            current.columns().get(ordinal).type(),
-                            row -> current.layout().get(row, ordinal));
-            RowExpr check = domainCheck(column);
-            using = new TableAlteration.Using(column.type(), row -> {
-                Object converted = Casts.assign(
-                        source.value().apply(row),
-                        source.type(),
-                        column.type(),
-                        table.name() + "." + column.name(),
-                        context.session().zone());
-                return check.evaluate(unused -> converted, context);
-            });
-        }
         ColumnDef before = current.columns().get(current.ordinalOf(column.name()));
+        if (value != null
+                || (column.domain() != null
+                        && column.domain().hasConstraints()
+                        && !column.domain().equals(before.domain()))) {
+            Expression source =
+                    value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
+            BindContext names = ddl.newBindContext();
+            ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
+            boolean fill = lockSequences(ObjectReferences.inRowExpression(source, current, names.names(), names.coercer()))
+                    && conversion.isFill()
+                    && !context.session().services().isSeeded();
+            using = new TableAlteration.Using(
+                    column.type(),
+                    row -> conversion.evaluate(current.layout(), row),
+                    fill || conversion.isReproducible() ? ddl.store(source, table.name(), current, names).text() : null,
+                    fill,
+                    ddl.lockType(column).domain());
+        }
         alter(new TableAlteration.ChangeType(
                 current.ordinalOf(column.name()),
                 column.type(),
@@ -236,8 +234,47 @@ final class AlterTableExecutor {
                 sql -> ExplicitCasts.keepsResult(sql, before, column.type())));
     }
 
-    private RowExpr domainCheck(ColumnDef column) {
-        return new ColumnValue(0, DomainBinder.checkColumn(column, 0, ddl.newBindContext())).value();
+    /**
+     * Locks the sequences of a column's new value as {@code nextval} would. Returns whether the user may advance them,
+     * which a job does not check again.
+     */
+    private boolean lockSequences(StoredSql value) {
+        boolean permitted = true;
+        for (ObjectAddress used : Set.copyOf(value.uses())) {
+            if (ddl.catalog().object(used.id()) instanceof SequenceDef sequence) {
+                // PostgreSQL computes all columns of a row together, but Tarn computes one column after another.
+                if (!usedSequences.add(sequence.id())) {
+                    throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot use " + sequence.describe() + " for the values of several columns")
+                            .withHint("Add the columns in separate statements.");
+                }
+                ddl.schema().lock(sequence, LockMode.ROW_EXCLUSIVE);
+                Authorizer user = ddl.latestAuthorizer();
+                permitted &= !sequence.name().isTemporary()
+                        && (user.has(sequence, Privilege.USAGE) || user.has(sequence, Privilege.UPDATE));
+            }
+        }
+        return permitted;
+    }
+
+    /** Adds a column without a rewrite. Returns false if its domain rejects the value, which only a row may report. */
+    private boolean addWithConstant(ColumnDef column, Expr value) {
+        StatementContext context = ddl.session().context();
+        Object missing = Casts.assign(
+                ExprCompiler.compile(value).value(context),
+                value.type(),
+                column.type(),
+                table.name() + "." + column.name(),
+                context.session().zone());
+        try {
+            if (column.domain() != null) {
+                new RowExpr(DomainBinder.checkColumn(column, 0, ddl.newBindContext()))
+                        .evaluate(unused -> missing, context);
+            }
+        } catch (TarnException e) {
+            return false;
+        }
+        alter(new TableAlteration.AddColumn(column, missing));
+        return true;
     }
 
     private void addColumn(AlterTableAction.AddColumn add) {
@@ -251,29 +288,12 @@ final class AlterTableExecutor {
             column = columns.withExpression(
                     column, node.generatedAs(), TableAlterations.withColumn(table, column, null));
         }
-        Expr value = bindDefault(column);
-        if (column.isGenerated() || Exprs.isVolatile(value)) {
+        Expr value =
+                columns.bind(defaultOf(column), column.isGenerated() ? table : null, column, "DEFAULT expressions");
+        if (column.isGenerated() || Exprs.isVolatile(value) || !addWithConstant(column, value)) {
             alter(new TableAlteration.AddColumn(column.withNullable(true), null));
-            convert(column, value);
+            convert(column, defaultOf(column));
             change(column);
-        } else {
-            StatementContext context = ddl.session().context();
-            Object missing = Casts.assign(
-                    ExprCompiler.compile(value).value(context),
-                    value.type(),
-                    column.type(),
-                    table.name() + "." + column.name(),
-                    context.session().zone());
-            try {
-                if (column.domain() != null) {
-                    domainCheck(column).evaluate(unused -> missing, context);
-                }
-            } catch (TarnException e) { // The value matters only if a row receives it.
-                ddl.schema().constraints().checkRows(table, (key, row) -> {
-                    throw e;
-                });
-            }
-            alter(new TableAlteration.AddColumn(column, missing));
         }
         ddl.renames().updateViews(table);
         List<TableConstraint> keys = node.constraints().stream()
@@ -287,12 +307,8 @@ final class AlterTableExecutor {
         keys.forEach(key -> pending.add(new AlterTableAction.AddConstraint(key, false, key.position())));
     }
 
-    private Expr bindDefault(ColumnDef column) {
-        return columns.bind(
-                new SqlParser().parseExpression(Objects.requireNonNullElse(column.effectiveDefault(), "NULL")),
-                column.isGenerated() ? table : null,
-                column,
-                "DEFAULT expressions");
+    private static Expression defaultOf(ColumnDef column) {
+        return new SqlParser().parseExpression(Objects.requireNonNullElse(column.effectiveDefault(), "NULL"));
     }
 
     private void alterColumn(AlterTableAction.AlterColumn action, ColumnDef column) {
@@ -330,7 +346,7 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.SetExpression set) {
             require(column.isGenerated(), action, ErrorCode.OBJECT_NOT_IN_STATE, "is not a generated column");
             ColumnDef changed = columns.withExpression(column, set.value(), table);
-            convert(column, bindDefault(changed));
+            convert(column, defaultOf(changed));
             change(changed);
         }
     }
@@ -439,25 +455,29 @@ final class AlterTableExecutor {
                 set,
                 ErrorCode.DATATYPE_MISMATCH,
                 "cannot be cast automatically to type " + column.type() + " without a USING clause");
+        if (using != null) { // Its errors precede those of the default and the indexes.
+            columns.bind(using, table, column, "transform expressions");
+        }
         ExplicitCasts.add(ddl, table, before, column.type());
         TableDef current = ddl.current(table);
         int ordinal = current.ordinalOf(column.name());
         String defaultSql = current.columns().get(ordinal).defaultSql();
-        Expr value = using == null ? null : columns.bind(using, table, column, "transform expressions");
         if (defaultSql != null) {
-            Expr source = bindRetained(defaultSql, column, set);
+            Expression source = requireAssignable(defaultSql, column, set);
             // A virtual column always shows the value of its expression.
-            value = column.generation() == Generation.VIRTUAL ? source : value;
+            using = column.generation() == Generation.VIRTUAL ? source : using;
         }
         StoredExpressions.validateIndexes(current, ordinal, column.type());
-        convert(column, value);
+        convert(column, using);
         change(ddl.current(table).columns().get(ordinal).withDomain(column.domain()));
     }
 
-    /** Binds the default or generation expression of a column under its new type. */
-    private Expr bindRetained(String sql, ColumnDef column, AlterTableAction.SetDataType action) {
+    /** Parses the default or generation expression of a column, and checks it against the new type. */
+    private Expression requireAssignable(String sql, ColumnDef column, AlterTableAction.SetDataType action) {
+        Expression expression = new SqlParser().parseExpression(sql);
         try {
-            return columns.bind(new SqlParser().parseExpression(sql), table, column, "DEFAULT expressions");
+            columns.bind(expression, table, column, "DEFAULT expressions");
+            return expression;
         } catch (TarnException e) {
             require(
                     e.code() != ErrorCode.DATATYPE_MISMATCH,

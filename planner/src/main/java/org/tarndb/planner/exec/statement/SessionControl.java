@@ -1,6 +1,8 @@
 package org.tarndb.planner.exec.statement;
 
+import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.SearchPath;
@@ -9,7 +11,12 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.Transaction;
+import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -33,9 +40,29 @@ public interface SessionControl {
 
     /**
      * Runs {@code body} in the session's transaction, or in a new one in auto-commit mode. The body runs again if the
-     * statement is restarted.
+     * statement is restarted. The transaction first takes the deferred locks that the body may need.
      */
     void write(Consumer<StatementScope> body);
+
+    /** Runs DDL like {@link #write}, through {@link Transaction#executeProvisional}. */
+    void writeProvisionally(JobSettings settings, Consumer<StatementScope> ddl);
+
+    /** Runs DDL in its own transaction, through {@link Transaction#startJob}. No transaction may be open. */
+    @Nullable
+    Job startJob(JobSettings settings, Consumer<StatementScope> ddl);
+
+    /**
+     * Returns what DDL would do.
+     *
+     * @param plansJobs whether to find out if jobs can read the rows
+     * @param alone whether to use a transaction of its own, as {@link #startJob} does
+     */
+    DdlPlan explain(boolean plansJobs, boolean alone, Consumer<StatementScope> ddl);
+
+    OnlineDdl onlineDdl();
+
+    /** Returns the IDs of the committed tables whose writers wait for the open transaction. */
+    Set<Long> blockedTableIds();
 
     /** Returns whether a transaction is open. */
     boolean inTransaction();

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -144,7 +145,7 @@ final class ArrayFunctions implements FunctionLibrary {
                         "Joins the elements. NULL elements are omitted by default.",
                         ArrayFunctions::join)
                 .acceptsNulls()
-                .stable();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "string_to_array(text, delimiter text [, null_string text]) -> text[]",
                         "Splits text at a delimiter, or into characters if it is NULL.",
