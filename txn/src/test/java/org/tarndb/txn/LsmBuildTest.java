@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.storage.testkit.Actor;
+import org.tarndb.txn.job.JobWait;
+import org.tarndb.storage.store.StoreStatus;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -333,6 +336,27 @@ class LsmBuildTest {
                 ErrorCode.UNIQUE_VIOLATION,
                 Objects.requireNonNull(runBuild().failure()).code());
         db.checkInvariants();
+    }
+
+    @Test
+    void waitsForCompactionInsteadOfStallingWriters() {
+        load();
+        db.close();
+        DatabaseOptions options = DatabaseOptions.defaults().withStorage(new StorageOptions(engine, 4 << 10, 0));
+        db = TestDatabase.onFiles(1, files.kill(), options, STEPS.withStepRows(100), name -> name.startsWith("tarn-build"));
+        db.startBuild("I", false);
+        Actor checkpointer = db.scheduler.background("tarn-checkpoint");
+        checkpointer.hold();
+        assertEquals(JobWait.Reason.CHECKPOINT, runBuild().waitReason());
+        assertEquals(9, StoreStatus.of(entries().entries()).layers());
+
+        Job build = build();
+        checkpointer.release();
+        for (int i = 0; i < 10 && !build.isEnded(); i++) {
+            db.scheduler.advance(TimeUnit.SECONDS.toNanos(1));
+            db.scheduler.runUntilIdle();
+        }
+        assertEquals(JobPhase.DONE, build.status().phase());
     }
 
     @Test

@@ -1,8 +1,11 @@
 package org.tarndb.storage.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import net.jpountz.lz4.LZ4Factory;
 import java.nio.ByteBuffer;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -23,20 +26,32 @@ class PageCompressorTest {
     }
 
     @Test
-    void decodesOutputOfLibrary() {
-        int decoded = 0;
-        for (int i = 0; i < 2_000; i++) {
-            byte[] page = page(1 + random.nextInt(i % 100 == 0 ? 200_000 : 5_000), 8 << i % 9);
-            ByteBuffer compressed = new PageCompressor().compress(ByteBuffer.wrap(page));
-            if (compressed != null) {
-                ByteBuffer stored = ByteBuffer.allocate(compressed.limit() + Integer.BYTES);
-                assertEquals(
-                        ByteBuffer.wrap(page),
-                        PageCompressor.decompress(
-                                stored.put(compressed).putInt(page.length).array()));
-                decoded++;
+    void interoperatesWithLz4Java() {
+        LZ4Factory library = LZ4Factory.safeInstance();
+        PageCompressor compressor = new PageCompressor();
+        long ownBytes = 0;
+        long libraryBytes = 0;
+        for (int i = 0; i < 5_000; i++) {
+            int maxLength = i % 100 == 0 ? 200_000 : i % 2 == 0 ? 5_000 : 80;
+            byte[] page = i % 17 == 0 ? new byte[i + 1] : page(1 + random.nextInt(maxLength), 8 << i % 9);
+            byte[] theirs = library.fastCompressor().compress(page);
+            ByteBuffer stored = ByteBuffer.allocate(theirs.length + Integer.BYTES).put(theirs).putInt(page.length);
+            assertEquals(ByteBuffer.wrap(page), PageCompressor.decompress(stored.array()));
+
+            ByteBuffer own = compressor.compress(ByteBuffer.wrap(page));
+            if (own != null) {
+                assertArrayEquals(page, library.safeDecompressor().decompress(own.array(), 0, own.limit(), page.length));
             }
+            ownBytes += own == null ? page.length : own.limit();
+            libraryBytes += Math.min(page.length, theirs.length);
         }
-        assertTrue(decoded > 1_000);
+        assertTrue(ownBytes < 1.1 * libraryBytes, ownBytes + " bytes instead of " + libraryBytes);
+    }
+
+    @Test
+    void leavesRandomBytesUncompressed() {
+        byte[] page = new byte[100_000];
+        random.nextBytes(page);
+        assertNull(new PageCompressor().compress(ByteBuffer.wrap(page)));
     }
 }

@@ -31,6 +31,9 @@ public final class IndexLoader implements AutoCloseable {
     /** The number of existing entries between two new ones after which seeking is cheaper than scanning. */
     private static final int MAX_SCANNED_GAP = 64;
 
+    /** This many entries go directly to runs. A tree of them would only lengthen garbage collection pauses. */
+    private static final int MIN_STREAMED_ENTRIES = 100_000;
+
     /** Two entries with the same unique key, in ascending order. */
     public record Duplicate(byte[] entry, byte[] next) {}
 
@@ -67,7 +70,7 @@ public final class IndexLoader implements AutoCloseable {
         this.target = space.stores().space(index);
         this.withValues = index.hasValues();
         this.cancellationCheck = cancellationCheck;
-        this.presorted = index.isSorted() ? target.loader() : null;
+        this.presorted = index.isSorted() ? newLoader(rows) : null;
         this.memory = space.reserve(index.isSorted() ? 0 : rows, sortBytes);
         try {
             this.sorter = new EntrySorter(
@@ -76,6 +79,10 @@ public final class IndexLoader implements AutoCloseable {
             memory.close();
             throw e;
         }
+    }
+
+    private StoreLoader newLoader(long entries) {
+        return entries >= MIN_STREAMED_ENTRIES ? target.loader(0) : target.loader();
     }
 
     /**
@@ -223,7 +230,7 @@ public final class IndexLoader implements AutoCloseable {
         SortedEntries sorted = sorter.sort();
         boolean copy = !existing.hasRuns()
                 && (entriesRead > MAX_POINT_INSERTS || entriesRead >= existing.size() / MIN_SIZE_RATIO);
-        try (StoreLoader output = target.loader()) {
+        try (StoreLoader output = newLoader(entriesRead)) {
             Cursor<byte[]> old = (copy || unique ? existing : SortedStore.empty()).cursor(KeyRange.all());
             duplicate = merge(sorted, old, copy, output, new EntrySequence(index, unique, cancellationCheck));
             return duplicate != null ? null : copy ? output.build() : output.buildOver(existing);

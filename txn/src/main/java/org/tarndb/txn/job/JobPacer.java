@@ -56,6 +56,7 @@ class JobPacer implements RowGate {
     private long scanEndNanos;
     private long initialRows = -1;
     private long rowsScanned;
+    private long scannedNanos;
     private long scanLimitNanos = MAX_SCAN_NANOS;
 
     // Rate limit. The end times of the last n batches form a ring buffer.
@@ -151,6 +152,7 @@ class JobPacer implements RowGate {
     void startTask(int number, int count) {
         initialRows = -1;
         rowsScanned = 0;
+        scannedNanos = 0;
         scanLimitNanos = MAX_SCAN_NANOS;
         progress.startTask(number, count);
     }
@@ -191,6 +193,7 @@ class JobPacer implements RowGate {
         scanEndNanos = env.clock().nanoTime();
         setRows(rowsRead, scanEndNanos);
         rowsScanned += rowsRead;
+        scannedNanos += scanEndNanos - scanStartNanos;
     }
 
     /**
@@ -205,10 +208,14 @@ class JobPacer implements RowGate {
         progress.setRows(Math.min(rowsBefore + rowsRead, rowsTotal), rowsTotal, nowNanos);
     }
 
-    /** Ends the next scan after the specified time, or later if finishing the previous step was expensive. */
+    /**
+     * Ends the next scan after the specified time, or later if finishing the previous step was expensive. Without a rate
+     * limit the scans also double in length, because each step adds layers that compaction must merge.
+     */
     void limitScan(long nanos) {
         long overheadNanos = env.clock().nanoTime() - scanEndNanos;
-        scanLimitNanos = Math.min(MAX_SCAN_NANOS, Math.max(nanos, SCAN_TIME_RATIO * overheadNanos));
+        long minNanos = settings.maxRowsPerSecond() == 0 ? Math.max(nanos, scannedNanos) : nanos;
+        scanLimitNanos = Math.min(MAX_SCAN_NANOS, Math.max(minNanos, SCAN_TIME_RATIO * overheadNanos));
     }
 
     /** Sleeps until the time has passed or {@link #wake} is called. Throws if the build is canceled. */

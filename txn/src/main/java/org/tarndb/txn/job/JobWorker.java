@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.storage.catalog.TableDef;
@@ -33,6 +34,9 @@ final class JobWorker implements Runnable {
     private static final long SAVE_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The same for a memory table, which a checkpoint must write in full. */
     private static final long MEMORY_SAVE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Compaction always reduces a store to this many layers. */
+    private static final int MAX_LAYERS = 8;
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -325,6 +329,7 @@ final class JobWorker implements Runnable {
         if (checkpointer == null || before == null) {
             return builder.step(hints.sortBytes());
         }
+        awaitCompaction(index, checkpointer);
         build.pacer()
                 .limitScan(context.sorts().stores().space(before.table()).isOnDisk() ? SAVE_NANOS : MEMORY_SAVE_NANOS);
         StepOutcome outcome = builder.step(hints.sortBytes());
@@ -334,6 +339,18 @@ final class JobWorker implements Runnable {
             checkpointer.requestCheckpoint();
         }
         return outcome;
+    }
+
+    /** Waits while the index has so many layers that those of another step could make the throttle delay writers. */
+    private void awaitCompaction(IndexDef index, Checkpointer checkpointer) {
+        while (checkpointer.lastError() == null) {
+            BuildState state = BuildState.find(pipeline.confirmed(), index);
+            StoreStatus status = state == null ? null : StoreStatus.of(state.index().entries());
+            if (status == null || status.layers() <= MAX_LAYERS || status.compactionDebtBytes() == 0) {
+                return;
+            }
+            build.pacer().idle(JobWait.Reason.CHECKPOINT, POLL_NANOS);
+        }
     }
 
     private static boolean isCompleteIn(DatabaseVersion version, IndexDef index) {
