@@ -154,7 +154,7 @@ class RunTest {
                         .count()
                 < 200);
         // For any other key prefix, the filters are malformed.
-        KeyCodec other = KeyCodec.of(List.of(new KeyPart(SqlType.SMALLINT, false, false, false)), List.of(0));
+        KeyCodec other = KeyCodec.of(List.of(new KeyPart(SqlType.BOOLEAN, false, false, false)), List.of(0));
         TarnException e = assertThrows(TarnException.class, () -> run.verify(other, () -> {}));
         assertTrue(e.toString().contains("Bloom filter"), e::toString);
     }
