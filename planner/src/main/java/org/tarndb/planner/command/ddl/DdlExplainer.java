@@ -55,7 +55,7 @@ final class DdlExplainer {
             add("Reason", blockingReason);
         }
         if (!rejected) {
-            plan.work().forEach(this::addWork);
+            plan.work().stream().distinct().forEach(this::addWork);
             plan.locks().keySet().forEach(this::addEngineChange);
             addLocks();
         }
@@ -85,10 +85,7 @@ final class DdlExplainer {
                                 .max()
                                 .orElse(0));
             case REWRITE ->
-                addWork(
-                        "rewrite for " + name + " the rows and indexes of",
-                        table,
-                        rewrittenIds.add(table.id()) ? tableBytes(table) : 0);
+                addWork("apply " + name + " by rewriting", table, rewrittenIds.add(table.id()) ? tableBytes(table) : 0);
         }
     }
 
@@ -145,7 +142,9 @@ final class DdlExplainer {
         for (long id : form == Form.BUILD ? Set.<Long>of() : plan.locks().keySet()) {
             SchemaObject object = committed.catalog().object(id);
             LockMode mode = requireNonNull(plan.locks().get(id));
-            if (object != null && !object.name().isTemporary()) {
+            if (object != null
+                    && !object.name().isTemporary()
+                    && (object instanceof TableDef || mode != LockMode.ACCESS_SHARE)) {
                 excludes |= mode.excludesWriters();
                 add(
                         "Lock",
