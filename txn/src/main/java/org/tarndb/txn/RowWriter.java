@@ -2,9 +2,6 @@ package org.tarndb.txn;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
-import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.catalog.RowConversion;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -16,12 +13,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -582,10 +582,13 @@ public final class RowWriter {
     void fillLateRows() {
         for (TableDef table : statement.catalog().tablesWithJobs()) {
             RowConversion fills = table.fills();
-            Cursor<byte[]> rows = statement.changes().writeSet().changesOf(table.id()).cursor(KeyRange.all());
+            Cursor<byte[]> rows =
+                    statement.changes().writeSet().changesOf(table.id()).cursor(KeyRange.all());
             while (fills != null && rows.next()) {
                 byte[] row = rows.value();
-                byte[] filled = row == WriteSet.DELETED ? row : transaction.context().fill(fills, row, null, transaction.abortSignal());
+                byte[] filled = row == WriteSet.DELETED
+                        ? row
+                        : transaction.context().fill(fills, row, null, transaction.abortSignal());
                 if (filled != row) {
                     statement.putRow(table, rows.key(), filled);
                 }

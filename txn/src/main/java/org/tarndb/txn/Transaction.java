@@ -578,7 +578,11 @@ public final class Transaction {
                 known = checked;
             } catch (TarnException e) {
                 state.abortSignal().throwIfCancelled(); // The rows may belong to DDL that has been rolled back.
-                if (LateForeignKeys.between(checked, context.pipeline.tip().catalog(), state.changes().writeSet()).isEmpty()) {
+                if (LateForeignKeys.between(
+                                checked,
+                                context.pipeline.tip().catalog(),
+                                state.changes().writeSet())
+                        .isEmpty()) {
                     throw e;
                 }
                 known = checked; // A job that was registered meanwhile has found a row without its fills.

@@ -93,10 +93,15 @@ enum Alteration {
                 TableDef wider = schema.alterTable(table, new TableAlteration.AddColumn(column("E", true), 7L));
                 schema.indexes()
                         .createIndex(
-                                wider, new IndexSpec("T_E", shape(true, wider.ordinalOf("E"), ID), false, new TreeMap<>()));
+                                wider,
+                                new IndexSpec("T_E", shape(true, wider.ordinalOf("E"), ID), false, new TreeMap<>()));
             }
             case FILL_F -> fill(schema, "F", "9");
-            case NOT_NULL_B -> schema.alterTable(table, new TableAlteration.ChangeColumn(B, table.columns().get(B).withNullable(false)));
+            case NOT_NULL_B ->
+                schema.alterTable(
+                        table,
+                        new TableAlteration.ChangeColumn(
+                                B, table.columns().get(B).withNullable(false)));
             case CHECK_B -> schema.constraints().addCheck(table, new CheckDef("T_CHECK", new StoredSql("B < 50")));
             case REFERENCE_B ->
                 schema.constraints()

@@ -323,8 +323,7 @@ class BuildLifecycleTest {
             ddl.submit(() -> dropTable(fixture, ddl)).result();
             ddl.prepare().confirm();
             assertNull(
-                    fixture.db.database.jobs().find(fixture.build().name()),
-                    "the dropped index's name must be free");
+                    fixture.db.database.jobs().find(fixture.build().name()), "the dropped index's name must be free");
             if (pauseAfterDrop) {
                 fixture.build().pause();
             }

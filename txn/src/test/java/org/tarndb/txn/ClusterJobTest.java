@@ -5,10 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.EnumSet;
-import org.tarndb.storage.testkit.Actor;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +33,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.KeyRange;
@@ -87,7 +87,11 @@ class ClusterJobTest {
             scope.schema().createTable(Alteration.TABLE);
             TableDef parent = scope.schema()
                     .createTable(new TableSpec(
-                            Alteration.PARENT, List.of(Alteration.column("K", false)), List.of(0), "P_PKEY", List.of()));
+                            Alteration.PARENT,
+                            List.of(Alteration.column("K", false)),
+                            List.of(0),
+                            "P_PKEY",
+                            List.of()));
             LongStream.range(0, Alteration.B_LIMIT)
                     .forEach(key -> scope.rows().insert(parent, parent.layout().encode(new Object[] {key})));
             return 0;
@@ -115,20 +119,24 @@ class ClusterJobTest {
     private void insert() {
         long id = outcomes.size();
         Database database = cluster.leader().db.database;
-        outcomes.put(id, transact(transaction -> transaction.execute("INSERT", Cancellation.never(), scope -> {
-            TableDef table = Objects.requireNonNull(scope.view().catalog().table(TestDatabase.T));
-            scope.lockTarget(table, SearchPath.DEFAULT);
-            boolean isNew = table.completedJobId() != 0;
-            List<@Nullable Long> old = Arrays.asList(id, 3 * id, 1 + id % 40, 4 * id);
-            List<@Nullable Long> values = new ArrayList<>(isNew ? convert(old) : old);
-            writes.put(id, new Write(List.copyOf(values), isNew));
-            if (isNew && addsSerial) {
-                SequenceDef sequence = (SequenceDef) scope.view().catalog().object(SEQUENCE);
-                values.add(database.sequences().next(Objects.requireNonNull(sequence), Cancellation.never()));
-            }
-            scope.rows().insert(table, table.layout().encode(values.toArray()));
-            return 0;
-        })));
+        outcomes.put(
+                id,
+                transact(transaction -> transaction.execute("INSERT", Cancellation.never(), scope -> {
+                    TableDef table =
+                            Objects.requireNonNull(scope.view().catalog().table(TestDatabase.T));
+                    scope.lockTarget(table, SearchPath.DEFAULT);
+                    boolean isNew = table.completedJobId() != 0;
+                    List<@Nullable Long> old = Arrays.asList(id, 3 * id, 1 + id % 40, 4 * id);
+                    List<@Nullable Long> values = new ArrayList<>(isNew ? convert(old) : old);
+                    writes.put(id, new Write(List.copyOf(values), isNew));
+                    if (isNew && addsSerial) {
+                        SequenceDef sequence =
+                                (SequenceDef) scope.view().catalog().object(SEQUENCE);
+                        values.add(database.sequences().next(Objects.requireNonNull(sequence), Cancellation.never()));
+                    }
+                    scope.rows().insert(table, table.layout().encode(values.toArray()));
+                    return 0;
+                })));
     }
 
     private List<@Nullable Long> convert(List<@Nullable Long> old) {
@@ -144,7 +152,8 @@ class ClusterJobTest {
             changes.forEach(change -> change.apply(scope.schema()));
             if (addsSerial) {
                 SequenceOptions options = new SequenceOptions(SqlType.INTEGER, 1, 1, 1, Integer.MAX_VALUE, 1, false);
-                SequenceDef sequence = scope.schema().createObject(id -> new SequenceDef(id, SEQUENCE, options, null, id, 1));
+                SequenceDef sequence =
+                        scope.schema().createObject(id -> new SequenceDef(id, SEQUENCE, options, null, id, 1));
                 scope.schema().lock(sequence);
                 TableDef table = Alteration.fill(scope.schema(), "G", "nextval");
                 table = scope.schema()
@@ -164,7 +173,8 @@ class ClusterJobTest {
     }
 
     private static TableDef table(Node node) {
-        return Objects.requireNonNull(node.db.database.confirmedVersion().catalog().table(TestDatabase.T));
+        return Objects.requireNonNull(
+                node.db.database.confirmedVersion().catalog().table(TestDatabase.T));
     }
 
     private static List<JobStatus> statuses(Node node) {
@@ -172,7 +182,10 @@ class ClusterJobTest {
     }
 
     private static String describeJobs(Node node) {
-        return node.name + statuses(node).stream().map(job -> job.kind() + " " + job.phase() + " " + job.error()).toList();
+        return node.name
+                + statuses(node).stream()
+                        .map(job -> job.kind() + " " + job.phase() + " " + job.error())
+                        .toList();
     }
 
     private static void tick(Node node) {
@@ -204,10 +217,17 @@ class ClusterJobTest {
     /** Lets all jobs end, checks every node against the writes, and returns whether the change has taken effect. */
     private boolean finish() {
         for (int idle = 0, i = 0; idle < 3; i++) {
-            assertTrue(i < 200, () -> cluster.nodes.stream().map(ClusterJobTest::describeJobs).toList().toString());
+            assertTrue(
+                    i < 200,
+                    () -> cluster.nodes.stream()
+                            .map(ClusterJobTest::describeJobs)
+                            .toList()
+                            .toString());
             round();
             cluster.replicate();
-            idle = cluster.nodes.stream().flatMap(node -> statuses(node).stream()).allMatch(JobStatus::isEnded)
+            idle = cluster.nodes.stream()
+                            .flatMap(node -> statuses(node).stream())
+                            .allMatch(JobStatus::isEnded)
                     ? idle + 1
                     : 0;
         }

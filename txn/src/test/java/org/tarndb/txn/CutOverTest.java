@@ -3,7 +3,6 @@ package org.tarndb.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -63,7 +62,12 @@ class CutOverTest {
 
     private void open() {
         db = TestDatabase.onFiles(
-                1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT.withStepRows(1), name -> false, Alteration.TABLE);
+                1,
+                files,
+                DatabaseOptions.defaults(),
+                JobOptions.DEFAULT.withStepRows(1),
+                name -> false,
+                Alteration.TABLE);
     }
 
     @AfterEach
@@ -122,8 +126,8 @@ class CutOverTest {
     }
 
     private Call<?> provisionally(Transaction transaction, Consumer<SchemaEditor> ddl) {
-        return submit(() ->
-                transaction.executeProvisional("ALTER", Cancellation.never(), JobSettings.DEFAULT, status -> {}, body(ddl)));
+        return submit(() -> transaction.executeProvisional(
+                "ALTER", Cancellation.never(), JobSettings.DEFAULT, status -> {}, body(ddl)));
     }
 
     /** Inserts a row of T in which A is ten times the ID, and C is 100 times the ID. */
@@ -135,7 +139,12 @@ class CutOverTest {
         transaction.execute("INSERT", Cancellation.never(), scope -> {
             TableDef table = Objects.requireNonNull(scope.view().catalog().table(name));
             scope.lockTarget(table, SearchPath.DEFAULT);
-            scope.rows().insert(table, table.layout().encode(Arrays.copyOf(values, table.columns().size())));
+            scope.rows()
+                    .insert(
+                            table,
+                            table.layout()
+                                    .encode(Arrays.copyOf(
+                                            values, table.columns().size())));
             return 0;
         });
     }
@@ -176,7 +185,11 @@ class CutOverTest {
     void keepsOldVersionForReadersAndRejectsTheirWrites() {
         Transaction reader = db.database.begin(IsolationLevel.REPEATABLE_READ, false);
         ReadView before = reader.view();
-        assertEquals(JobPhase.DONE, start(Alteration.REVERSE_KEY::apply, JobSettings.DEFAULT).status().phase());
+        assertEquals(
+                JobPhase.DONE,
+                start(Alteration.REVERSE_KEY::apply, JobSettings.DEFAULT)
+                        .status()
+                        .phase());
         assertB(4, 3, 2, 1);
         assertEquals(List.of(10L, 20L, 30L, 40L), column(before, Alteration.A));
         assertEquals("40001", codeOf(submit(() -> insert(reader, 5, 5L))).sqlState());
@@ -197,7 +210,11 @@ class CutOverTest {
         // The open transaction keeps the job from ending, and has written its row before the job began.
         commit(transaction -> transaction.execute("DELETE", Cancellation.never(), scope -> {
             byte[] key = db.key(90);
-            return TestRows.delete(scope.rows(), db.table(), key, scope.view().table(db.table()).get(key));
+            return TestRows.delete(
+                    scope.rows(),
+                    db.table(),
+                    key,
+                    scope.view().table(db.table()).get(key));
         }));
         Transaction early = db.begin();
         submit(() -> insert(early, 8, bad)).result();
@@ -215,7 +232,8 @@ class CutOverTest {
         for (Alteration other : Alteration.values()) {
             assertEquals(ErrorCode.OBJECT_IN_USE, codeOf(ddl(other::apply)), other::name);
         }
-        assertEquals(ErrorCode.OBJECT_IN_USE, codeOf(ddl(schema -> Drops.index(schema, new ObjectName("public", "T_B")))));
+        assertEquals(
+                ErrorCode.OBJECT_IN_USE, codeOf(ddl(schema -> Drops.index(schema, new ObjectName("public", "T_B")))));
         assertEquals(
                 ErrorCode.OBJECT_IN_USE,
                 codeOf(submit(() -> db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", false)))));
@@ -231,14 +249,16 @@ class CutOverTest {
                     Alteration.REFERENCE_B.apply(schema);
                 },
                 PAUSED);
-        TableDef parent = Objects.requireNonNull(db.database.confirmed().catalog().table(Alteration.PARENT));
+        TableDef parent =
+                Objects.requireNonNull(db.database.confirmed().catalog().table(Alteration.PARENT));
         assertEquals(
                 ErrorCode.OBJECT_IN_USE,
-                codeOf(ddl(schema -> schema.createTable(new TableSpec(
-                        new ObjectName("public", "T_E"), parent.columns(), List.of(), "", List.of())))));
+                codeOf(ddl(schema -> schema.createTable(
+                        new TableSpec(new ObjectName("public", "T_E"), parent.columns(), List.of(), "", List.of())))));
         assertEquals(
                 ErrorCode.OBJECT_IN_USE,
-                codeOf(ddl(schema -> schema.alterTable(parent, new TableAlteration.AddColumn(Alteration.column("X", true), null)))));
+                codeOf(ddl(schema ->
+                        schema.alterTable(parent, new TableAlteration.AddColumn(Alteration.column("X", true), null)))));
         submit(job::resume);
         assertEquals(JobPhase.DONE, job.status().phase());
     }
@@ -273,12 +293,15 @@ class CutOverTest {
         start(change::apply, PAUSED);
         commit(transaction -> insert(transaction, 5, 5L));
         crash();
-        Job job = Objects.requireNonNull(db.database.jobs().find(db.database.jobs().statuses().stream()
-                .map(status -> new ObjectName("public", status.indexName()))
-                .findFirst()
-                .orElseThrow()));
+        Job job = Objects.requireNonNull(db.database
+                .jobs()
+                .find(db.database.jobs().statuses().stream()
+                        .map(status -> new ObjectName("public", status.indexName()))
+                        .findFirst()
+                        .orElseThrow()));
         assertEquals(JobPhase.PAUSED, job.status().phase());
-        submit(() -> job.alter(settings -> settings.withPaused(false), Cancellation.never())).result();
+        submit(() -> job.alter(settings -> settings.withPaused(false), Cancellation.never()))
+                .result();
         assertEquals(JobPhase.DONE, job.status().phase());
         assertEquals(5, column(db.database.confirmed(), Alteration.B).size());
     }
@@ -301,7 +324,9 @@ class CutOverTest {
 
         submit(() -> migration.cutOver(Cancellation.never())).result();
         assertEquals(List.of(49L, 24L, 16L, 12L, 7L, 7L, 7L), column(migration.view(), Alteration.B));
-        assertEquals(ErrorCode.UNIQUE_VIOLATION, codeOf(submit(() -> insert(migration, TestDatabase.T, 1L, 11L, 1L, 1L, 7L))));
+        assertEquals(
+                ErrorCode.UNIQUE_VIOLATION,
+                codeOf(submit(() -> insert(migration, TestDatabase.T, 1L, 11L, 1L, 1L, 7L))));
         Call<?> waiting = inTransaction(transaction -> insert(transaction, 20, 20L));
         assertTrue(waiting.isBlocked());
         submit(migration::commit).result();
@@ -312,7 +337,8 @@ class CutOverTest {
     @Test
     void removesProvisionalJobAfterCrash() {
         provisionally(db.begin(), Alteration.REFERENCE_B::apply).result();
-        assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, codeOf(inTransaction(transaction -> insert(transaction, 5, 77L))));
+        assertEquals(
+                ErrorCode.FOREIGN_KEY_VIOLATION, codeOf(inTransaction(transaction -> insert(transaction, 5, 77L))));
         crash();
         assertEquals(List.of(), db.table().foreignKeys());
         commit(transaction -> insert(transaction, 5, 77L));
@@ -333,7 +359,9 @@ class CutOverTest {
     @Test
     void delaysNewDependentUntilDeferredDdlEnds() {
         Transaction migration = db.begin();
-        provisionally(migration, schema -> schema.alterTable(db.table(), new TableAlteration.DropColumn(Alteration.ID, false)))
+        provisionally(
+                        migration,
+                        schema -> schema.alterTable(db.table(), new TableAlteration.DropColumn(Alteration.ID, false)))
                 .result();
         commit(transaction -> insert(transaction, 5, 5L));
         Call<?> dependent = ddl(schema -> schema.lock(db.table(), LockMode.ACCESS_SHARE));
@@ -345,8 +373,10 @@ class CutOverTest {
     @Test
     void needsBlockingFormForWrittenTableOrLostKey() {
         Transaction migration = db.begin();
-        assertNotNull(provisionally(migration, schema -> schema.alterTable(
-                        db.table(), new TableAlteration.ChangePrimaryKey(List.of(), "T_PKEY")))
+        assertNotNull(provisionally(
+                        migration,
+                        schema -> schema.alterTable(
+                                db.table(), new TableAlteration.ChangePrimaryKey(List.of(), "T_PKEY")))
                 .failure(BlockingRequiredException.class));
         assertFalse(migration.hasChanges());
         submit(() -> insert(migration, 5, 5L)).result();

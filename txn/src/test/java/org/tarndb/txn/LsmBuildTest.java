@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.storage.testkit.Actor;
-import org.tarndb.txn.job.JobWait;
-import org.tarndb.storage.store.StoreStatus;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -28,12 +25,15 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.store.StoreStatus;
+import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.JobWait;
 import org.tarndb.txn.job.ManualBuild;
 
 /** Tests the durability and the memory use of index builds on tables with runs. */
@@ -343,7 +343,8 @@ class LsmBuildTest {
         load();
         db.close();
         DatabaseOptions options = DatabaseOptions.defaults().withStorage(new StorageOptions(engine, 4 << 10, 0));
-        db = TestDatabase.onFiles(1, files.kill(), options, STEPS.withStepRows(100), name -> name.startsWith("tarn-build"));
+        db = TestDatabase.onFiles(
+                1, files.kill(), options, STEPS.withStepRows(100), name -> name.startsWith("tarn-build"));
         db.startBuild("I", false);
         Actor checkpointer = db.scheduler.background("tarn-checkpoint");
         checkpointer.hold();

@@ -1,10 +1,10 @@
 package org.tarndb.storage.run;
 
-import java.util.Arrays;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,5 +159,4 @@ final class PageCompressor {
             System.arraycopy(from, start, to, target, count);
         }
     }
-
 }

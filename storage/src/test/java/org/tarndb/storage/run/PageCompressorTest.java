@@ -1,13 +1,13 @@
 package org.tarndb.storage.run;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import net.jpountz.lz4.LZ4Factory;
 import java.nio.ByteBuffer;
 import java.util.Random;
+import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Test;
 
 class PageCompressorTest {
@@ -35,12 +35,15 @@ class PageCompressorTest {
             int maxLength = i % 100 == 0 ? 200_000 : i % 2 == 0 ? 5_000 : 80;
             byte[] page = i % 17 == 0 ? new byte[i + 1] : page(1 + random.nextInt(maxLength), 8 << i % 9);
             byte[] theirs = library.fastCompressor().compress(page);
-            ByteBuffer stored = ByteBuffer.allocate(theirs.length + Integer.BYTES).put(theirs).putInt(page.length);
+            ByteBuffer stored = ByteBuffer.allocate(theirs.length + Integer.BYTES)
+                    .put(theirs)
+                    .putInt(page.length);
             assertEquals(ByteBuffer.wrap(page), PageCompressor.decompress(stored.array()));
 
             ByteBuffer own = compressor.compress(ByteBuffer.wrap(page));
             if (own != null) {
-                assertArrayEquals(page, library.safeDecompressor().decompress(own.array(), 0, own.limit(), page.length));
+                assertArrayEquals(
+                        page, library.safeDecompressor().decompress(own.array(), 0, own.limit(), page.length));
             }
             ownBytes += own == null ? page.length : own.limit();
             libraryBytes += Math.min(page.length, theirs.length);

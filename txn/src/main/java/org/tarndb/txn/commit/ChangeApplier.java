@@ -1,12 +1,12 @@
 package org.tarndb.txn.commit;
 
-import org.tarndb.storage.catalog.JobDef;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -56,8 +56,7 @@ public final class ChangeApplier {
     }
 
     /** Applies the changes, using the reads that were made in advance for some tables. */
-    static DatabaseVersion apply(
-            DatabaseVersion base, Changes changes, Map<Long, PrefetchedRows> prefetched) {
+    static DatabaseVersion apply(DatabaseVersion base, Changes changes, Map<Long, PrefetchedRows> prefetched) {
         return new ChangeApplier(changes, false, SortSpace.HEAP).applyTo(base, prefetched);
     }
 
@@ -195,7 +194,8 @@ public final class ChangeApplier {
         }
         if (change instanceof CatalogChange.DropJob drop) {
             TableDef table = Objects.requireNonNull(catalog.table(drop.tableId()));
-            return changed.withTable(table.id(), requireTable(version, table.id()).retainIndexes(table));
+            return changed.withTable(
+                    table.id(), requireTable(version, table.id()).retainIndexes(table));
         }
         if (change instanceof CatalogChange.CutOver cutOver) {
             return changed.withTable(cutOver.tableId(), cutOver(version, cutOver));
@@ -297,8 +297,9 @@ public final class ChangeApplier {
     }
 
     private IndexVersion load(TableDef def, IndexDef index, TableVersion table) {
-        SortedStore changed =
-                def.entries(index).isTask() ? SortedStore.empty() : changes.writeSet().changesOf(index.tableId());
+        SortedStore changed = def.entries(index).isTask()
+                ? SortedStore.empty()
+                : changes.writeSet().changesOf(index.tableId());
         SortedStore loaded = IndexLoader.entries(
                 def.entries(index), table.rows(), changed, false, sorts, SortSpace.defaultBytes(), () -> {});
         return new IndexVersion(index.id(), loaded, BuildCursor.END);

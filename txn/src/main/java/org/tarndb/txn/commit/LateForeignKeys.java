@@ -1,11 +1,11 @@
 package org.tarndb.txn.commit;
 
-import org.tarndb.storage.catalog.JobDef;
 import java.util.HashSet;
 import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.view.WriteSet;
 

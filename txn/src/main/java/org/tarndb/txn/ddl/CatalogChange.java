@@ -1,15 +1,8 @@
 package org.tarndb.txn.ddl;
 
-import org.tarndb.storage.version.BuildCursor;
-import org.tarndb.storage.version.IndexVersion;
-import org.tarndb.storage.version.TableVersion;
-import org.tarndb.storage.codec.RecordCodec;
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
-import org.tarndb.storage.catalog.JobDef;
-import java.util.Objects;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Acl;
@@ -18,16 +11,23 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.codec.RecordCodec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.storage.version.TableVersion;
 
 /** A catalog change, as held by a transaction and recorded in the journal. Tables and indexes are identified by ID. */
 public sealed interface CatalogChange {
@@ -438,8 +438,9 @@ public sealed interface CatalogChange {
                 IndexVersion task = Objects.requireNonNull(before.index(store.getValue()));
                 if (store.getKey() == tableId) {
                     if (task.entries().size() != before.rows().size()) {
-                        throw TarnException.internal("copy of " + table.describe() + " has " + task.entries().size()
-                                + " rows instead of " + before.rows().size());
+                        throw TarnException.internal("copy of " + table.describe() + " has "
+                                + task.entries().size() + " rows instead of "
+                                + before.rows().size());
                     }
                     after = after.withRows(task.entries());
                 } else if (task.isComplete()) {

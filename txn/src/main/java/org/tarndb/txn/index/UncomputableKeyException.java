@@ -1,7 +1,7 @@
 package org.tarndb.txn.index;
 
-import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.error.TarnException;
 
 /**

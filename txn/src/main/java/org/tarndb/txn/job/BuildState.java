@@ -48,7 +48,8 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
 
     /** Returns the number of rows up to and including the build cursor, which is an estimate for a partial index. */
     long rowsCovered() {
-        return (definition().shape().predicate() == null && !index.entries().isEmpty()) || index.cursor() == BuildCursor.START
+        return (definition().shape().predicate() == null && !index.entries().isEmpty())
+                        || index.cursor() == BuildCursor.START
                 ? index.entries().size()
                 : rows().estimate(upTo(index.cursor()));
     }

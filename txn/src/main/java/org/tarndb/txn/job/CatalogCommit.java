@@ -1,13 +1,13 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.txn.commit.CommitPipeline;
-import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.ddl.CatalogChange;

@@ -1,6 +1,5 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.storage.error.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +11,7 @@ import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.run.Pin;
@@ -73,7 +73,8 @@ final class Filler {
                 if (table == null) {
                     return false;
                 }
-                atEnd = scan(table, Objects.requireNonNull(version.table(tableId)).rows());
+                atEnd = scan(
+                        table, Objects.requireNonNull(version.table(tableId)).rows());
             }
         }
         awaitCommits(0);

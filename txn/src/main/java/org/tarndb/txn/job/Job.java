@@ -1,6 +1,5 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.storage.catalog.JobDef;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Clock;
@@ -30,7 +29,6 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.status.TransactionId;
 
 /** A handle for monitoring and controlling a running or finished online build. Thread-safe. */
@@ -84,7 +82,8 @@ public final class Job {
         this.clock = env.clock();
         this.table = table;
         this.target = target;
-        this.replacement = target.kind() == JobKind.REINDEX ? target.indexesIn(table).get(0) : null;
+        this.replacement =
+                target.kind() == JobKind.REINDEX ? target.indexesIn(table).get(0) : null;
 
         this.started = clock.now();
         this.startedNanos = clock.nanoTime();
@@ -414,7 +413,10 @@ public final class Job {
             Map<String, String> options = optionsIn(tip);
             if (current == null || options == null) {
                 throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, describe() + " is not being built")
-                        .withDetail(current == null && !isDoneIn(tip) ? "The object no longer exists." : "The build is complete.");
+                        .withDetail(
+                                current == null && !isDoneIn(tip)
+                                        ? "The object no longer exists."
+                                        : "The build is complete.");
             }
             JobSettings settings = change.apply(JobSettings.of(options));
             changed.set(settings);
@@ -521,7 +523,10 @@ public final class Job {
 
     /** Cancels a provisional job whose transaction was ended by a crash or a leader change. */
     private void cancelIfOrphaned() {
-        if (resumed && target instanceof JobTarget.Alteration change && change.job().isProvisional() && pipeline.isLeader()) {
+        if (resumed
+                && target instanceof JobTarget.Alteration change
+                && change.job().isProvisional()
+                && pipeline.isLeader()) {
             cancel("its transaction has ended");
         }
     }
@@ -546,7 +551,7 @@ public final class Job {
                 rows.done(),
                 rows.total(),
                 builtId > 0 && indexesIn(pipeline.confirmed()).stream().allMatch(index -> index.id() <= builtId),
- builtId);
+                builtId);
     }
 
     boolean isDoneIn(DatabaseVersion version) {

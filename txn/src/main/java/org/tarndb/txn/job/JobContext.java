@@ -1,12 +1,12 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.txn.statement.TransactionContext;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.txn.cluster.Peers;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.recovery.Checkpointer;
+import org.tarndb.txn.statement.TransactionContext;
 
 /**
  * The services that all online builds of a database share.

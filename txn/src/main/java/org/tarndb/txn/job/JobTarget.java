@@ -166,10 +166,11 @@ sealed interface JobTarget {
         @Override
         public String nameIn(TableDef table) {
             List<String> names = Stream.concat(
-                            job.tasks().stream()
-                                    .map(task -> task.index().name()),
+                            job.tasks().stream().map(task -> task.index().name()),
                             job.foreignKeyIds().stream()
-                                    .map(id -> Objects.requireNonNull(job.target().foreignKey(id)).name()))
+                                    .map(id -> Objects.requireNonNull(
+                                                    job.target().foreignKey(id))
+                                            .name()))
                     .distinct()
                     .toList();
             return names.size() == 1 ? names.get(0) : table.name().name();

@@ -1,23 +1,21 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.storage.store.StoreStatus;
-import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.commit.Changes;
-import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.JobDef;
-import org.tarndb.storage.catalog.IndexDef;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.MaintenanceScheduler;
 
@@ -108,9 +106,7 @@ final class JobWorker implements Runnable {
             }
             if (e.code() == ErrorCode.READ_ONLY_TRANSACTION) {
                 build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
-            } else if (pipeline.isLeader()
-                    && pipeline.writeError() == null
-                    && !build.isDoneIn(pipeline.confirmed())) {
+            } else if (pipeline.isLeader() && pipeline.writeError() == null && !build.isDoneIn(pipeline.confirmed())) {
                 throw e;
             } else {
                 LOGGER.log(System.Logger.Level.DEBUG, "Retrying the local build of " + build.describe(), e);
@@ -124,7 +120,11 @@ final class JobWorker implements Runnable {
     private void startTask(int remaining) {
         if (build.target() instanceof JobTarget.Alteration change) {
             int fills = change.job().conversion().hasFills() ? 1 : 0;
-            int count = Math.max(remaining, fills + build.indexesIn(pipeline.confirmed()).size() + change.foreignKeyIds().size());
+            int count = Math.max(
+                    remaining,
+                    fills
+                            + build.indexesIn(pipeline.confirmed()).size()
+                            + change.foreignKeyIds().size());
             build.pacer().startTask(count - remaining, count);
         }
     }
@@ -141,7 +141,9 @@ final class JobWorker implements Runnable {
             build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
             return false;
         }
-        startTask(build.indexesIn(pipeline.confirmed()).size() + job.foreignKeyIds().size() + 1);
+        startTask(build.indexesIn(pipeline.confirmed()).size()
+                + job.foreignKeyIds().size()
+                + 1);
         build.pacer().limitScan(SAVE_NANOS);
         if (new Filler(context.transactions(), job, build.pacer()).run()) {
             CatalogCommit.prepareIf(pipeline, tip -> {
@@ -186,7 +188,10 @@ final class JobWorker implements Runnable {
 
     private void validate(long keyId) {
         ForeignKeyValidator validator = new ForeignKeyValidator(
-                pipeline, context.sorts().stores(), new ForeignKeyValidator.Target(build.tableId(), keyId), build.pacer());
+                pipeline,
+                context.sorts().stores(),
+                new ForeignKeyValidator.Target(build.tableId(), keyId),
+                build.pacer());
         try {
             while (!validate(validator)) {
                 stop.throwIfCancelled();
@@ -345,7 +350,8 @@ final class JobWorker implements Runnable {
     private void awaitCompaction(IndexDef index, Checkpointer checkpointer) {
         while (checkpointer.lastError() == null) {
             BuildState state = BuildState.find(pipeline.confirmed(), index);
-            StoreStatus status = state == null ? null : StoreStatus.of(state.index().entries());
+            StoreStatus status =
+                    state == null ? null : StoreStatus.of(state.index().entries());
             if (status == null || status.layers() <= MAX_LAYERS || status.compactionDebtBytes() == 0) {
                 return;
             }
@@ -500,7 +506,9 @@ final class JobWorker implements Runnable {
     private StepOutcome prepareRemoval() {
         TableDef current = build.tableIn(pipeline.tip());
         if (current != null) { // The job itself may have filled the disk.
-            build.target().removalFrom(current).forEach(change -> context.transactions().releaseDiskReserveFor(Changes.ofCatalog(change)));
+            build.target()
+                    .removalFrom(current)
+                    .forEach(change -> context.transactions().releaseDiskReserveFor(Changes.ofCatalog(change)));
         }
         try {
             return CatalogCommit.prepareIf(pipeline, tip -> {

@@ -1,15 +1,12 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.txn.commit.ActiveTransaction;
-import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.storage.catalog.JobDef;
-import java.util.Objects;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -21,6 +18,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
@@ -33,6 +31,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.lock.LockKey;
@@ -131,7 +130,12 @@ public final class Jobs implements AutoCloseable {
             for (JobTarget target : unfinished(table)) {
                 if (started.add(target.id())) {
                     Job build = new Job(
-                            pipeline, env, shutdown, table, target, Objects.requireNonNullElse(target.optionsIn(table), Map.of()));
+                            pipeline,
+                            env,
+                            shutdown,
+                            table,
+                            target,
+                            Objects.requireNonNullElse(target.optionsIn(table), Map.of()));
                     build.setResumed();
                     launch(build);
                 }
@@ -143,12 +147,16 @@ public final class Jobs implements AutoCloseable {
         List<JobTarget> targets = new ArrayList<>();
         table.jobs().forEach(job -> targets.add(new JobTarget.Alteration(job)));
         for (ForeignKeyDef key : table.foreignKeys()) {
-            if (!key.isActive() && targets.stream().noneMatch(target -> target.foreignKeyIds().contains(key.id()))) {
+            if (!key.isActive()
+                    && targets.stream()
+                            .noneMatch(target -> target.foreignKeyIds().contains(key.id()))) {
                 targets.add(new JobTarget.ForeignKey(key.id(), key.name()));
             }
         }
         for (IndexDef index : table.indexes()) {
-            if (!index.isActive() && targets.stream().noneMatch(target -> target.indexesIn(table).contains(index))) {
+            if (!index.isActive()
+                    && targets.stream()
+                            .noneMatch(target -> target.indexesIn(table).contains(index))) {
                 targets.add(new JobTarget.Index(index));
             }
         }
@@ -222,8 +230,7 @@ public final class Jobs implements AutoCloseable {
      * @param foreignKeys the changes that add the job's temporary foreign keys
      * @throws TarnException an error of {@link #start(TableDef, IndexSpec, Cancellation)}
      */
-    public Job startAlteration(
-            TableDef table, JobDef job, List<CatalogChange> foreignKeys, Cancellation cancellation) {
+    public Job startAlteration(TableDef table, JobDef job, List<CatalogChange> foreignKeys, Cancellation cancellation) {
         return start(new Registration.OfAlteration(table, job, foreignKeys), cancellation);
     }
 
@@ -278,7 +285,12 @@ public final class Jobs implements AutoCloseable {
             commit = prepareAttempt(registration, build, cancellation);
             if (build == null) { // A retry keeps the handle, which other sessions may already have used.
                 build = new Job(
-                        pipeline, env, shutdown, registration.plannedTable(), registration.target(), registration.options());
+                        pipeline,
+                        env,
+                        shutdown,
+                        registration.plannedTable(),
+                        registration.target(),
+                        registration.options());
             }
             track(build);
             awaitDecided(build, commit, cancellation);
@@ -479,8 +491,7 @@ public final class Jobs implements AutoCloseable {
 
         @Override
         public String describe() {
-            return "the registration of "
-                    + registration.qualify(registration.name());
+            return "the registration of " + registration.qualify(registration.name());
         }
     }
 }

@@ -13,7 +13,8 @@ import org.tarndb.txn.cluster.Peers;
  * @param built whether the copy is complete, so that the node counts toward the quorum for activation
  * @param builtIndexId the last complete index of a job that builds several
  */
-public record NodeProgress(String node, long indexId, JobPhase phase, long rowsDone, long rowsTotal, boolean built, long builtIndexId) {
+public record NodeProgress(
+        String node, long indexId, JobPhase phase, long rowsDone, long rowsTotal, boolean built, long builtIndexId) {
     private static final int VERSION = 1;
 
     /** Encodes a node's report to its peers. */
@@ -21,7 +22,10 @@ public record NodeProgress(String node, long indexId, JobPhase phase, long rowsD
         ByteWriter writer = new ByteWriter().putByte(VERSION).putVarint(builds.size());
         for (NodeProgress build : builds) {
             writer.putVarint(build.indexId).putString(build.phase.name());
-            writer.putVarint(build.rowsDone).putVarint(build.rowsTotal).putBoolean(build.built).putVarint(build.builtIndexId);
+            writer.putVarint(build.rowsDone)
+                    .putVarint(build.rowsTotal)
+                    .putBoolean(build.built)
+                    .putVarint(build.builtIndexId);
         }
         return writer.toBytes();
     }

@@ -1,20 +1,18 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.storage.catalog.JobDef;
-import org.tarndb.storage.catalog.IndexShape;
-import org.tarndb.txn.ddl.JobConflicts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
@@ -28,7 +26,7 @@ import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.ForeignKeySpec;
-import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.view.WriteSet;
 
@@ -68,7 +66,8 @@ abstract class Registration {
 
     /** Returns the enum types whose names and labels the index's expressions may mention. */
     List<TypeDef> expressionTypes() {
-        return target() instanceof JobTarget.Index built && built.index().shape().isComputed()
+        return target() instanceof JobTarget.Index built
+                        && built.index().shape().isComputed()
                 ? TypeDef.usedBy(
                         plannedTable.columns().stream().map(ColumnDef::type).toList())
                 : List.of();
@@ -98,8 +97,7 @@ abstract class Registration {
             if (conflicts(transaction, registered) && !conflicts(transaction, tip.catalog())) {
                 throw new TarnException(
                                 ErrorCode.OBJECT_IN_USE,
-                                "online build of \"" + name()
-                                        + "\" conflicts with an uncommitted schema change")
+                                "online build of \"" + name() + "\" conflicts with an uncommitted schema change")
                         .withDetail(
                                 "Transaction " + transaction.id() + " has dropped or altered an object that it needs.")
                         .withHint("Retry after that transaction ends.");
@@ -220,9 +218,11 @@ abstract class Registration {
             List<CatalogChange> changes = new ArrayList<>();
             if (supporting.isEmpty()) {
 
-                IndexShape shape = SupportingIndex.spec(spec.name(), referenced.columns()).shape();
+                IndexShape shape =
+                        SupportingIndex.spec(spec.name(), referenced.columns()).shape();
                 changes.add(new CatalogChange.CreateIndex(
-                        new IndexDef(indexId, spec.name(), table.id(), shape, true, IndexState.BUILDING).withOptions(options)));
+                        new IndexDef(indexId, spec.name(), table.id(), shape, true, IndexState.BUILDING)
+                                .withOptions(options)));
             }
             changes.add(new CatalogChange.AddForeignKey(
                     table.id(),

@@ -101,7 +101,8 @@ final class StepTree {
     }
 
     /** Vacates the entries that other rows may take over. */
-    private StoreEditor removeOldEntries(IndexEntries index, SortedStore version, StoreEditor start, Listener listener) {
+    private StoreEditor removeOldEntries(
+            IndexEntries index, SortedStore version, StoreEditor start, Listener listener) {
         StoreEditor editor = start;
         for (DiffCursor<byte[]> diff = version.changesSince(rows, covered, listener::onRowsSkipped); diff.next(); ) {
             byte[] oldKey = keyOf(index, diff.before());

@@ -1,6 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.txn.ddl.DdlPlan;
 import java.util.Comparator;
 import java.util.Objects;
 import org.tarndb.storage.catalog.IndexDef;
@@ -14,6 +13,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.index.IndexLoader;

@@ -1,6 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.storage.catalog.SequenceDef;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -31,6 +30,7 @@ import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.RowConversion.Step;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -95,7 +95,9 @@ final class JobPlanner {
         for (long id : List.copyOf(recorder.locks().keySet())) {
             TableDef committed = statement.tip().catalog().table(id);
             TableDef target = statement.catalog().table(id);
-            if (committed != null && target != null && statement.transaction().deferred().covers(id)) {
+            if (committed != null
+                    && target != null
+                    && statement.transaction().deferred().covers(id)) {
                 Plan plan = new JobPlanner(statement, recorder, committed, target).plan();
                 if (plan != null) {
                     plans.add(plan);
@@ -106,10 +108,12 @@ final class JobPlanner {
     }
 
     private @Nullable Plan plan() {
-        List<CheckDef> checks = target.checks().stream().filter(this::needsCheck).toList();
+        List<CheckDef> checks =
+                target.checks().stream().filter(this::needsCheck).toList();
         boolean rekeyed = steps.stream().anyMatch(Step::changesRowKey);
         boolean newKeys = newSteps.stream().anyMatch(Step::changesRowKey);
-        List<IndexDef> indexes = target.indexes().stream().filter(this::hasNewKeys).toList();
+        List<IndexDef> indexes =
+                target.indexes().stream().filter(this::hasNewKeys).toList();
         if (newKeys && !target.hasPrimaryKey()) {
             recorder.requireBlocking("The rows of a table that loses its primary key need new row IDs.");
             return null;
@@ -122,12 +126,12 @@ final class JobPlanner {
                 addTask(index, Task.Kind.INDEX, false);
             }
         }
-        IndexDef rows = target.primaryKeyIndex()
-                .withName(target.name().name())
-                .withShape(new IndexShape(List.of(), false));
+        IndexDef rows =
+                target.primaryKeyIndex().withName(target.name().name()).withShape(new IndexShape(List.of(), false));
         if (!newSteps.isEmpty()) {
             stores.put(target.id(), addTask(rows, Task.Kind.COPY, rekeyed));
-        } else if (!checks.isEmpty() || IntStream.range(0, target.columns().size()).anyMatch(this::mayHaveNulls)) {
+        } else if (!checks.isEmpty()
+                || IntStream.range(0, target.columns().size()).anyMatch(this::mayHaveNulls)) {
             addTask(rows, Task.Kind.CHECK, false);
         }
         for (IndexDef index : newKeys ? target.indexes() : indexes) {
@@ -139,7 +143,14 @@ final class JobPlanner {
         }
         TableRewriter.requireNoBuild(target, "alter");
         JobDef job = new JobDef(
-                schema.nextId(), conversion(checks), tasks, foreignKeyIds, stores, new TreeMap<>(), null, newSteps.stream().anyMatch(Step::isFill));
+                schema.nextId(),
+                conversion(checks),
+                tasks,
+                foreignKeyIds,
+                stores,
+                new TreeMap<>(),
+                null,
+                newSteps.stream().anyMatch(Step::isFill));
         return new Plan(committed, job, foreignKeys);
     }
 
@@ -201,7 +212,12 @@ final class JobPlanner {
     private long addTask(IndexDef index, Task.Kind kind, boolean rekeyed) {
         IndexShape shape = rekeyed ? index.shape().withUnique(false) : index.shape();
         IndexDef hidden = new IndexDef(
-                schema.nextId(), index.name(), target.id(), shape, index.constraint() && shape.unique(), IndexState.BUILDING);
+                schema.nextId(),
+                index.name(),
+                target.id(),
+                shape,
+                index.constraint() && shape.unique(),
+                IndexState.BUILDING);
         tasks.add(new Task(hidden, kind, rekeyed));
         return hidden.id();
     }

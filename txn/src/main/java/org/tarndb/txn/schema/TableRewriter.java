@@ -1,28 +1,18 @@
 package org.tarndb.txn.schema;
 
-import java.util.stream.Stream;
 import java.util.function.UnaryOperator;
-import org.tarndb.storage.catalog.RowConversion;
+import java.util.stream.Stream;
 import org.tarndb.storage.catalog.CheckDef;
-import java.time.ZoneId;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.type.Casts;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.ddl.TableAlteration;
-import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
@@ -116,7 +106,8 @@ final class TableRewriter {
                 .ifPresent(object -> {
                     throw new TarnException(
                                     ErrorCode.OBJECT_IN_USE,
-                                    "cannot " + action + " " + table.describe() + " while " + object + " is being built")
+                                    "cannot " + action + " " + table.describe() + " while " + object
+                                            + " is being built")
                             .withHint("Wait for the build to finish, or cancel it.");
                 });
     }

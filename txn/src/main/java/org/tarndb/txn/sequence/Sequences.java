@@ -1,6 +1,5 @@
 package org.tarndb.txn.sequence;
 
-import java.util.stream.Stream;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
@@ -64,7 +64,9 @@ public final class Sequences {
         try {
             counters.clear();
             DatabaseVersion version = pipeline.tip();
-            for (SequenceDef sequence : Stream.concat(version.catalog().objects(SequenceDef.class).stream(), ofJobs(version)).toList()) {
+            for (SequenceDef sequence : Stream.concat(
+                            version.catalog().objects(SequenceDef.class).stream(), ofJobs(version))
+                    .toList()) {
                 counters.put(sequence.counterId(), new Counter(sequence, storedPosition(version, sequence), null));
             }
             hasStalePositions = true;

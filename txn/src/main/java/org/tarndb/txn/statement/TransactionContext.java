@@ -1,12 +1,12 @@
 package org.tarndb.txn.statement;
 
-import org.tarndb.storage.catalog.RowConversion;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.codec.KeyCodec;
@@ -127,8 +127,9 @@ public final class TransactionContext {
     private static boolean dropsData(Changes changes) {
         return !changes.catalogChanges().isEmpty()
                 && changes.catalogChanges().stream()
-                        .anyMatch(change ->
-                                change instanceof CatalogChange.DropTable || change instanceof CatalogChange.DropJob || change instanceof CatalogChange.DropIndex);
+                        .anyMatch(change -> change instanceof CatalogChange.DropTable
+                                || change instanceof CatalogChange.DropJob
+                                || change instanceof CatalogChange.DropIndex);
     }
 
     /** Waits until a follower may apply more commits. Never times out, and outlasts failed dumps. */

@@ -1,7 +1,7 @@
 package org.tarndb.txn.view;
 
-import java.util.Objects;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.store.SortedStore;

@@ -2,12 +2,12 @@ package org.tarndb.snapshots.provider;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.api.Test;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -105,11 +105,15 @@ class PublishedAlterationsSqlTest {
         try (SqlClient sql = open()) {
             create(sql);
             publish(sql, "g");
-            sql.run("ALTER TABLE t ADD id serial, ALTER n TYPE INT USING -n ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+            sql.run(
+                    "ALTER TABLE t ADD id serial, ALTER n TYPE INT USING -n ONLINE NOWAIT WITH (max_rows_per_second = 1)");
             sql.run("UPDATE t SET n = 7 WHERE k > 20");
             publish(sql, "g");
             sql.run("ALTER JOB t SET (max_rows_per_second = DEFAULT)");
-            sql.await("the job", () -> sql.query("SELECT 1 FROM information_schema.tarn_jobs WHERE ended IS NULL").isEmpty());
+            sql.await(
+                    "the job",
+                    () -> sql.query("SELECT 1 FROM information_schema.tarn_jobs WHERE ended IS NULL")
+                            .isEmpty());
             publish(sql, "g");
             checkVersions(sql);
             assertEquals(

@@ -60,8 +60,7 @@ final class Clients implements AutoCloseable {
             action.run();
         } catch (SQLException e) {
             counts.merge(String.valueOf(e.getSQLState()), 1, Integer::sum);
-            if (!isExpected(e)
-                    && !(damageExpected && "XX001".equals(e.getSQLState()))) {
+            if (!isExpected(e) && !(damageExpected && "XX001".equals(e.getSQLState()))) {
                 failure = e;
             }
         } catch (Exception | AssertionError e) {

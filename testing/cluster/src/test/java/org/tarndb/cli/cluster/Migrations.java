@@ -53,7 +53,8 @@ final class Migrations {
     }
 
     private boolean start(String table, String alter, int shift) throws SQLException {
-        long rows = Long.parseLong(cluster.run("SELECT count(*) + 2 FROM " + table).get(0));
+        long rows =
+                Long.parseLong(cluster.run("SELECT count(*) + 2 FROM " + table).get(0));
         try {
             cluster.run(alter + " ONLINE NOWAIT WITH (max_rows_per_second = " + (rows << shift) + ")");
         } catch (SQLException e) {
@@ -106,7 +107,8 @@ final class Migrations {
                         marker);
                 if (certain && found.isEmpty()) {
                     List<String> jobs = cluster.run(
-                            "SELECT phase, ended IS NULL, error FROM information_schema.tarn_jobs WHERE table_name = ?", table);
+                            "SELECT phase, ended IS NULL, error FROM information_schema.tarn_jobs WHERE table_name = ?",
+                            table);
                     assertEquals(List.of(marker), found, table + " has the jobs " + jobs);
                 }
                 return true;
