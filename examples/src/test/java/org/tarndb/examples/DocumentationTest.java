@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.sql.ResultSet;
+import java.util.regex.MatchResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,13 +101,36 @@ class DocumentationTest {
         snippets.forEach(snippet -> assertTrue(tests.indexOf(snippet.replaceAll("\\s", "")) >= 0, snippet));
     }
 
+    @Test
+    void tableOfSchemaChangesMatchesExplain() throws Exception {
+        String page = "docs/guide/schema-changes.md";
+        List<MatchResult> changes = Pattern.compile("\\| `(.*)` \\| (instant|online|blocking) \\|")
+                .matcher(Files.readString(ROOT.resolve(page)).split("Other statements", 2)[0])
+                .results()
+                .toList();
+        assertTrue(changes.size() > 20);
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:;online_ddl=prefer");
+                Statement statement = connection.createStatement()) {
+            for (String sql : blocks(page, "sql").get(0).split(";\\s+")) {
+                statement.execute(sql);
+            }
+            for (MatchResult change : changes) {
+                ResultSet plan = statement.executeQuery("EXPLAIN ALTER TABLE orders " + change.group(1));
+                assertTrue(plan.next() && plan.next());
+                assertEquals("  Method: " + change.group(2), plan.getString(1), change.group(1));
+            }
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"monitoring", "migrating-from-h2"})
+    @ValueSource(strings = {"monitoring", "migrating-from-h2", "schema-changes"})
     void sqlSnippetsRun(String guide) throws Exception {
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
                 Statement statement = connection.createStatement()) {
             for (String sql : blocks("docs/guide/" + guide + ".md", "sql")) {
-                statement.execute(sql);
+                for (String part : sql.contains("ONLINE") ? sql.split(";\\s+") : new String[] {sql}) {
+                    statement.execute(part); // A string of several statements is one transaction.
+                }
             }
         }
     }

@@ -311,6 +311,40 @@ class OnlineDdlTest {
         assertState("22023", () -> run(migration, "SET online_ddl = on"));
     }
 
+    @Test
+    void canceledJobFailsItsTransaction() throws SQLException {
+        run(migration, "SET online_ddl = prefer; BEGIN; ALTER TABLE t ALTER a TYPE text");
+        run(monitor, "ALTER JOB t CANCEL");
+        assertState("40001", () -> run(migration, "COMMIT"));
+        assertEquals(List.of(1), column(migration, "SELECT a FROM t WHERE id = 1"));
+    }
+
+    @Test
+    void failingListenerCancelsProvisionalJob() throws SQLException {
+        run(migration, "SET online_ddl = prefer");
+        try (Statement statement = migration.createStatement()) {
+            statement.unwrap(JobWatcher.class).setJobListener(job -> {
+                throw new IllegalStateException();
+            });
+            assertState("38000", () -> statement.execute("CREATE INDEX i ON t (b)"));
+        }
+        run(migration, "CREATE INDEX i ON t (b)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Connection.TRANSACTION_REPEATABLE_READ, Connection.TRANSACTION_SERIALIZABLE})
+    void migrationWithReadSnapshotKeepsConcurrentWrites(int isolation) throws SQLException {
+        migration.setTransactionIsolation(isolation);
+        run(migration, "SET online_ddl = require");
+        migration.setAutoCommit(false);
+        column(migration, "SELECT count(*) FROM p"); // Migration tools first read their history.
+        run(migration, "ALTER TABLE t ALTER a TYPE numeric USING a + 0.5");
+        run(writer, "UPDATE t SET a = 7 WHERE id = 1");
+        run(migration, "CREATE INDEX ON t (b)");
+        migration.commit();
+        assertEquals(List.of("7.5"), column(monitor, "SELECT a::text FROM t WHERE b = '1'"));
+    }
+
     private void execute(String sql) throws SQLException {
         try (Statement statement = migration.createStatement()) {
             statement.execute(sql);

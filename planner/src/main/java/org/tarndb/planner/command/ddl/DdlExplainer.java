@@ -31,7 +31,7 @@ final class DdlExplainer {
     private final @Nullable String blockingReason;
     private final boolean estimates;
     private final List<String> lines = new ArrayList<>();
-    private final Set<Long> rewrittenIds = new HashSet<>();
+    private final Set<Long> countedIds = new HashSet<>();
 
     /** @param blockingReason why writers would wait while the statement reads rows, or null if they would not */
     DdlExplainer(SessionControl session, DdlPlan plan, Form form, @Nullable String blockingReason, boolean estimates) {
@@ -84,8 +84,7 @@ final class DdlExplainer {
                                 .mapToLong(index -> indexBytes(table, index))
                                 .max()
                                 .orElse(0));
-            case REWRITE ->
-                addWork("apply " + name + " by rewriting", table, rewrittenIds.add(table.id()) ? tableBytes(table) : 0);
+            case REWRITE -> addWork("apply " + name + " by rewriting", table, rewriteBytes(table, work.name()));
         }
     }
 
@@ -97,7 +96,7 @@ final class DdlExplainer {
                     "after the commit, move to engine "
                             + requireNonNull(after.engine()).sqlName() + " the data of",
                     after,
-                    tableBytes(after));
+                    rowBytes(after) + after.indexes().stream().mapToLong(index -> indexBytes(after, index)).sum());
         }
     }
 
@@ -120,11 +119,19 @@ final class DdlExplainer {
         return table.engine() == TableEngine.MEMORY ? status.loadedBytes() : status.diskBytes() + status.heapBytes();
     }
 
-    private long tableBytes(TableDef table) {
-        return rowBytes(table)
-                + table.indexes().stream()
-                        .mapToLong(index -> indexBytes(table, index))
-                        .sum();
+    /** Counts each store once. A job keeps the indexes whose entries do not change. */
+    private long rewriteBytes(TableDef table, String column) {
+        int ordinal = table.ordinalOf(column);
+        boolean allIndexes = blockingReason != null || ordinal < 0 || table.primaryKey().contains(ordinal);
+        long bytes = countedIds.add(table.id()) ? rowBytes(table) : 0;
+        for (IndexDef index : table.indexes()) {
+            if ((allIndexes || table.entries(index).usesColumn(ordinal))
+                    && plan.work().stream().noneMatch(work -> work.kind() == DdlPlan.Work.Kind.INDEX && work.name().equals(index.name()))
+                    && countedIds.add(index.id())) {
+                bytes += indexBytes(table, index);
+            }
+        }
+        return bytes;
     }
 
     /** Assumes columns of equal size, and counts the overhead of an entry or a row as one more column. */
