@@ -21,6 +21,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -98,6 +99,7 @@ class OnlineDdlTest {
      * An open writer holds up the statement when it requests a lock that excludes writers. The blocks that have been
      * read by then, and afterwards, show whether the statement reads rows without or with that lock.
      */
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("statementsAndForms")
     void explainPredictsWhenWritersWait(String sql, String form) throws Exception {
@@ -207,6 +209,8 @@ class OnlineDdlTest {
                 "CREATE TEMP TABLE n (a int); INSERT INTO n VALUES (1); ALTER TABLE n ALTER a TYPE text",
                 "CREATE VIEW v AS SELECT b FROM t JOIN p USING (id) WHERE a = 1; GRANT SELECT ON t TO PUBLIC",
                 "EXPLAIN SELECT * FROM t JOIN p USING (id) WHERE a > 5",
+                "CREATE INDEX i ON t (a); CREATE INDEX IF NOT EXISTS i ON t (b); ALTER INDEX i RENAME TO j",
+                "ALTER TABLE t ADD n int REFERENCES p DEFERRABLE INITIALLY DEFERRED; SET CONSTRAINTS ALL IMMEDIATE",
                 "PREPARE q AS UPDATE t SET a = 1",
                 "DO $$BEGIN ALTER TABLE t ADD UNIQUE (b); END$$",
                 "SAVEPOINT s; SELECT a FROM t WHERE id = 1; ROLLBACK TO s"

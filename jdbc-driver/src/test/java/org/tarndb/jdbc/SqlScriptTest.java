@@ -78,10 +78,11 @@ public class SqlScriptTest {
     }
 
     /** Expects the same results if DDL reads tables in the background. */
-    @ParameterizedTest
+    @Tag("slow")
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("scriptsWithDdl")
     void returnsExpectedResultsWithOnlineDdl(String name) throws Exception {
-        assumeFalse(ExternalPrograms.ENABLED);
+        assumeFalse(Boolean.getBoolean("record"));
         String engine = name.length() % 2 == 0 ? "memory" : "lsm";
         run(
                 SCRIPTS.resolve(name),

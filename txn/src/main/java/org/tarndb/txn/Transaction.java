@@ -255,6 +255,10 @@ public final class Transaction {
         return state.exclusiveObjectIds();
     }
 
+    public boolean hasWrittenRows() {
+        return !state.changes().writeSet().isEmpty();
+    }
+
     public boolean hasChangedSchema() {
         return !state.changes().catalogChanges().isEmpty() || !state.deferred().isEmpty();
     }
@@ -269,9 +273,18 @@ public final class Transaction {
      * then on, other writers wait. Does nothing if no lock is deferred. Fails like {@link #execute}.
      */
     public void cutOver(Cancellation cancellation) {
+        cutOver(cancellation, false);
+    }
+
+    /** Cuts over directly before the commit. The read snapshot may be old, because no statement will read the tables. */
+    public void cutOverToCommit(Cancellation cancellation) {
+        cutOver(cancellation, true);
+    }
+
+    private void cutOver(Cancellation cancellation, boolean commits) {
         if (!state.deferred().isEmpty()) {
             execute("the cut-over of its schema changes", cancellation, scope -> {
-                online().cutOver(scope.statement());
+                online().cutOver(scope.statement(), commits);
                 return true;
             });
         }
@@ -478,7 +491,7 @@ public final class Transaction {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "cannot commit while a statement is running");
         }
         try {
-            cutOver(Cancellation.never());
+            cutOverToCommit(Cancellation.never());
         } catch (RuntimeException | Error e) {
             rollback();
             throw e;
@@ -578,7 +591,11 @@ public final class Transaction {
                 known = checked;
             } catch (TarnException e) {
                 state.abortSignal().throwIfCancelled(); // The rows may belong to DDL that has been rolled back.
-                if (LateForeignKeys.between(checked, context.pipeline.tip().catalog(), state.changes().writeSet()).isEmpty()) {
+                if (LateForeignKeys.between(
+                                checked,
+                                context.pipeline.tip().catalog(),
+                                state.changes().writeSet())
+                        .isEmpty()) {
                     throw e;
                 }
                 known = checked; // A job that was registered meanwhile has found a row without its fills.

@@ -61,6 +61,17 @@ class SecurityTest {
     }
 
     @Test
+    void clientsInheritAndOverrideOnlineDdl() throws Exception {
+        try (TestServer server = new TestServer("mem:;listen=0;online_ddl=require")) {
+            server.run("CREATE TABLE t (a int); CREATE INDEX ON t (a)");
+            assertState("0A000", () -> server.run("REINDEX TABLE t"));
+            try (Connection client = server.connect("options=-c%20online_ddl=prefer")) {
+                run(client, "RESET ALL; REINDEX TABLE t");
+            }
+        }
+    }
+
+    @Test
     void usersInheritAndCannotDisableSlowStatementLog() throws Exception {
         try (TestServer server = new TestServer("mem:;listen=0;log_min_duration_statement=5min")) {
             server.run("CREATE USER app PASSWORD 'x'; RESET ALL");

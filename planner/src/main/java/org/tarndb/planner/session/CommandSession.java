@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
+import org.tarndb.parser.ast.statement.SetConstraints;
 import org.tarndb.planner.api.JobProgress;
 import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.SessionControl;
@@ -109,7 +110,9 @@ final class CommandSession implements SessionControl {
     @Override
     public void write(Consumer<StatementScope> body) {
         session.executor().write(false, cancellation(), transaction -> {
-            if (prepared.planned().plan().operators() == null) { // Otherwise, MigrationRules has seen its tables.
+            // MigrationRules has seen the tables of any operators. Only written rows have pending checks.
+            if (prepared.planned().plan().operators() == null
+                    && (transaction.hasWrittenRows() || !(parsed.statement() instanceof SetConstraints))) {
                 transaction.cutOver(cancellation());
             }
             return transaction.execute(description(), cancellation(), authorized(body));

@@ -118,7 +118,7 @@ final class SessionCommands {
     void commit(Commit node) {
         session.executor().requireNotNested();
         try {
-            session.transaction().cutOver(control.cancellation());
+            session.transaction().cutOverToCommit(control.cancellation());
         } catch (TarnException e) {
             session.rollback();
             throw e;

@@ -317,9 +317,9 @@ final class SessionTransaction {
     }
 
     /** Takes the deferred locks before a commit, which cannot be canceled while it waits for them. */
-    void cutOver(Cancellation cancellation) {
+    void cutOverToCommit(Cancellation cancellation) {
         if (open != null && blockFailure == null) {
-            open.cutOver(cancellation);
+            open.cutOverToCommit(cancellation);
         }
     }
 
@@ -594,7 +594,7 @@ final class SessionTransaction {
             return;
         }
         try {
-            transaction.cutOver(Cancellation.never());
+            transaction.cutOverToCommit(Cancellation.never());
             transaction.execute("COMMIT", Cancellation.never(), scope -> {
                 TableCommands.runOnCommit(onCommit, scope);
                 return true;

@@ -492,7 +492,7 @@ final class StatementExecutor {
             try {
                 R result = statement.apply(implicit);
                 if (!autoCommitSuspended) {
-                    implicit.cutOver(cancellation);
+                    implicit.cutOverToCommit(cancellation);
                     transaction.commit(implicit);
                 }
                 return result;

@@ -140,7 +140,7 @@ public final class OnlineChanges {
     }
 
     /** Takes the deferred locks, and makes the transaction read the stores of its jobs. */
-    public void cutOver(RunningStatement statement) {
+    public void cutOver(RunningStatement statement, boolean commits) {
         DeferredDdl deferred = transaction.deferred();
         deferred.locks().forEach((id, mode) -> statement.lock(LockKey.table(id), mode));
         deferred.locks().forEach((id, mode) -> {
@@ -150,19 +150,21 @@ public final class OnlineChanges {
                 statement.includeNewestRows(table);
             }
             if (table != null && cutOver != null) {
-                adoptStores(statement, table, cutOver);
+                adoptStores(statement, table, cutOver, commits);
             }
         });
         transaction.advanceReadVersion(statement.tip());
         transaction.setDeferred(DeferredDdl.NONE);
     }
 
-    private void adoptStores(RunningStatement statement, TableDef table, CatalogChange.CutOver cutOver) {
+    private void adoptStores(
+            RunningStatement statement, TableDef table, CatalogChange.CutOver cutOver, boolean commits) {
         statement.awaitConfirmed(statement.tip());
         DatabaseVersion tip = statement.tip();
         TableDef committed = Objects.requireNonNull(tip.catalog().table(table.id()));
         TableVersion data = cutOver.applyTo(committed, Objects.requireNonNull(tip.table(table.id())));
-        if (statement.isStale(table, tip)
+        if (!commits
+                && statement.isStale(table, tip)
                 && committed.jobs().stream()
                         .flatMap(job -> job.tasks().stream())
                         .anyMatch(task -> task.kind() != JobDef.Task.Kind.INDEX)) {

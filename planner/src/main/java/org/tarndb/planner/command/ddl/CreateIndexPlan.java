@@ -24,6 +24,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobKind;
 
 /** The plan for CREATE INDEX. */
 public final class CreateIndexPlan extends DdlCommand {
@@ -85,7 +86,7 @@ public final class CreateIndexPlan extends DdlCommand {
         Job build = index == null || index.isActive()
                 ? null
                 : session.database().jobs().find(name);
-        if (build != null && !node.nowait()) {
+        if (build != null && build.kind() != JobKind.ALTER_TABLE && !node.nowait()) {
             OnlineJobs.requireNoTransaction(session, "CREATE INDEX IF NOT EXISTS on an index that is being built");
             build.await(session.cancellation(), session.jobListener()::onProgress);
         }

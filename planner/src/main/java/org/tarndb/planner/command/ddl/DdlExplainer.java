@@ -96,7 +96,10 @@ final class DdlExplainer {
                     "after the commit, move to engine "
                             + requireNonNull(after.engine()).sqlName() + " the data of",
                     after,
-                    rowBytes(after) + after.indexes().stream().mapToLong(index -> indexBytes(after, index)).sum());
+                    rowBytes(after)
+                            + after.indexes().stream()
+                                    .mapToLong(index -> indexBytes(after, index))
+                                    .sum());
         }
     }
 
@@ -122,11 +125,14 @@ final class DdlExplainer {
     /** Counts each store once. A job keeps the indexes whose entries do not change. */
     private long rewriteBytes(TableDef table, String column) {
         int ordinal = table.ordinalOf(column);
-        boolean allIndexes = blockingReason != null || ordinal < 0 || table.primaryKey().contains(ordinal);
+        boolean allIndexes =
+                blockingReason != null || ordinal < 0 || table.primaryKey().contains(ordinal);
         long bytes = countedIds.add(table.id()) ? rowBytes(table) : 0;
         for (IndexDef index : table.indexes()) {
             if ((allIndexes || table.entries(index).usesColumn(ordinal))
-                    && plan.work().stream().noneMatch(work -> work.kind() == DdlPlan.Work.Kind.INDEX && work.name().equals(index.name()))
+                    && plan.work().stream()
+                            .noneMatch(work -> work.kind() == DdlPlan.Work.Kind.INDEX
+                                    && work.name().equals(index.name()))
                     && countedIds.add(index.id())) {
                 bytes += indexBytes(table, index);
             }
