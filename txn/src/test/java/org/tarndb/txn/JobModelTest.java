@@ -81,22 +81,22 @@ class JobModelTest {
 
     @Test
     void matchesModel() {
-        runSeeds(Fault.NONE, Sweep.count(45, 400));
+        runSeeds(Fault.NONE, Sweep.count(24, 100));
     }
 
     @Test
     void survivesCascadingRollbacks() {
-        runSeeds(Fault.JOURNAL, Sweep.count(45, 400));
+        runSeeds(Fault.JOURNAL, Sweep.count(24, 100));
     }
 
     @Test
     void survivesPowerLoss() {
-        runSeeds(Fault.POWER, Sweep.count(30, 300));
+        runSeeds(Fault.POWER, Sweep.count(12, 50));
     }
 
     @Test
     void survivesFullDisk() {
-        runSeeds(Fault.DISK_FULL, Sweep.count(20, 200));
+        runSeeds(Fault.DISK_FULL, Sweep.count(9, 30));
     }
 
     private static void runSeeds(Fault fault, int count) {

@@ -1,6 +1,6 @@
 /**
- * Online builds of indexes, unique constraints and foreign keys. They run in the background, outside user transactions,
- * while the table is being modified. The design is based on Tarantool's RFC "Index Build 4.x" and is described in
+ * Online jobs, which build indexes, add constraints and change tables. They run in the background while the table is
+ * being modified. The design is based on Tarantool's RFC "Index Build 4.x" and is described in
  * {@code docs/internals/online-jobs.md}.
  *
  * <ol>
@@ -11,6 +11,8 @@
  *       rolls back too and is retried. Steps are not journaled.
  *   <li>An <em>activation</em> commit makes the index public once the cursor has reached the end.
  * </ol>
+ *
+ * <p>A job that changes a table builds its checks and its copy as hidden indexes, and ends in a <em>cut-over</em>.
  *
  * <p>A writer is rejected if its unique key is already in the index. The build fails on a duplicate only if both rows
  * are confirmed.
