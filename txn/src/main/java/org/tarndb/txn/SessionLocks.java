@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -149,6 +150,13 @@ public final class SessionLocks {
 
     public void releaseSessionLocks() {
         releaseAfter(sessionLocks, 0);
+    }
+
+    /** Returns the IDs of the tables whose writers a transaction-level lock excludes. */
+    public Stream<Long> exclusiveObjectIds() {
+        return transactionLocks.keySet().stream()
+                .filter(request -> request.key.kind() == LockKey.Kind.TABLE && request.mode.excludesWriters())
+                .map(request -> request.key.objectId());
     }
 
     public int transactionLockCount() {

@@ -2,6 +2,7 @@ package org.tarndb.planner.function;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.Function.NullPolicy;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.FunctionDefinition.Kind;
@@ -76,6 +77,7 @@ public final class Declarations {
         final Object implementation;
         NullPolicy nullPolicy = NullPolicy.STRICT;
         Volatility volatility = Volatility.IMMUTABLE;
+        Input input = Input.TIME_ZONE;
 
         private Declaration(Kind kind, String signature, String description, Object implementation) {
             this.kind = kind;
@@ -104,13 +106,25 @@ public final class Declarations {
 
         /** States that the result can change between statements, for example with the session time zone. */
         public Declaration stable() {
+            return stable(Input.SESSION);
+        }
+
+        /** States that the function is stable, and reads no more than the given state. */
+        public Declaration stable(Input read) {
             volatility = Volatility.STABLE;
+            input = read;
             return this;
         }
 
         /** States that the result can change with every call, or that the function has side effects. */
         public Declaration volatileResult() {
+            return volatileResult(Input.SESSION);
+        }
+
+        /** States that the function is volatile, and reads no more than the given state. */
+        public Declaration volatileResult(Input read) {
             volatility = Volatility.VOLATILE;
+            input = read;
             return this;
         }
     }

@@ -160,7 +160,9 @@ public final class TableDef implements SchemaObject {
 
     /** Returns the {@link #indexes} followed by the hidden indexes of the {@link #jobs}. */
     public List<IndexDef> storedIndexes() {
-        return jobs.isEmpty() ? indexes : entries.stream().map(IndexEntries::index).toList();
+        return jobs.isEmpty()
+                ? indexes
+                : entries.stream().map(IndexEntries::index).toList();
     }
 
     /** Returns the online changes in progress. There are several only if they are provisional, of one transaction. */
@@ -170,6 +172,12 @@ public final class TableDef implements SchemaObject {
 
     public @Nullable JobDef job(long jobId) {
         return jobs.stream().filter(job -> job.id() == jobId).findFirst().orElse(null);
+    }
+
+    /** Returns the conversion whose {@linkplain RowConversion#fill fills} every written row needs, or null. */
+    public @Nullable RowConversion fills() {
+        RowConversion last = jobs.isEmpty() ? null : jobs.get(jobs.size() - 1).conversion();
+        return last != null && last.hasFills() ? last : null;
     }
 
     /** Returns the ID of the last job that has taken effect, or 0. */

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.DiffCursor;
@@ -83,7 +84,8 @@ final class Rebase {
         if (hasRemovedIndex(from, to)) {
             return null;
         }
-        SortedStore rows = mergeTree(from.rows(), own.rows(), to.rows());
+        SortedStore rows =
+                mergeTree(from.rows(), own.rows(), to.rows(), changes.writeSet().changesOf(table.id()));
         if (rows == null) {
             return null;
         }
@@ -128,7 +130,7 @@ final class Rebase {
      */
     private @Nullable SortedStore mergeEntries(
             @Nullable IndexEntries unique, SortedStore from, SortedStore own, SortedStore to) {
-        SortedStore merged = mergeTree(from, own, to);
+        SortedStore merged = mergeTree(from, own, to, SortedStore.empty());
         if (merged == null || unique == null) {
             return merged;
         }
@@ -144,7 +146,8 @@ final class Rebase {
         return merged;
     }
 
-    private @Nullable SortedStore mergeTree(SortedStore from, SortedStore own, SortedStore to) {
+    /** @param written the transaction's rows, which replace those that a job has filled without a lock */
+    private @Nullable SortedStore mergeTree(SortedStore from, SortedStore own, SortedStore to, SortedStore written) {
         if (from == to) {
             return own;
         }
@@ -157,7 +160,9 @@ final class Rebase {
             if (--budget < 0) {
                 return null;
             }
-            editor.change(diff.key(), diff.before() != null, diff.after());
+            if (!RowLayout.sameVersion(diff.before(), diff.after()) || written.get(diff.key()) == null) {
+                editor.change(diff.key(), diff.before() != null, diff.after());
+            }
         }
         return editor.build();
     }

@@ -46,19 +46,26 @@ public final class OnlineChanges {
     }
 
     /** Runs DDL without locks or passes over rows, undoes it, and returns what it would do. */
-    public DdlPlan explain(RunningStatement statement, Runnable ddl) {
+    public DdlPlan explain(RunningStatement statement, boolean plansJobs, Runnable ddl) {
         TransactionState.Mark before = transaction.mark();
         DdlRecorder recorder = statement.record(true);
-        DdlPlan plan = recorder.plan(
-                plan(statement, recorder, ddl).stream().map(JobPlanner.Plan::job).toList());
+        apply(statement, ddl);
+        if (plansJobs) {
+            JobPlanner.plan(statement, recorder);
+        }
+        DdlPlan plan = recorder.plan();
         transaction.restore(before);
         return plan;
     }
 
-    private List<JobPlanner.Plan> plan(RunningStatement statement, DdlRecorder recorder, Runnable ddl) {
+    private void apply(RunningStatement statement, Runnable ddl) {
         removeUndone(); // The statement may have restarted.
         ddl.run();
         JobConflicts.check(statement.tip().catalog(), statement.catalog());
+    }
+
+    private List<JobPlanner.Plan> plan(RunningStatement statement, DdlRecorder recorder, Runnable ddl) {
+        apply(statement, ddl);
         return JobPlanner.plan(statement, recorder);
     }
 
@@ -109,8 +116,9 @@ public final class OnlineChanges {
         if (transaction.context().stores.engineOf(table) == TableEngine.MEMORY
                 && job.tasks().stream().anyMatch(task -> task.kind() == JobDef.Task.Kind.COPY)) {
             // Fails, like the blocking form, if a second copy of the rows exceeds the memory limit.
-            transaction.reserveMemory(
-                    Objects.requireNonNull(statement.tip().table(table.id())).rows().heapBytes());
+            transaction.reserveMemory(Objects.requireNonNull(statement.tip().table(table.id()))
+                    .rows()
+                    .heapBytes());
         }
         table.withJob(job).entries().forEach(entries -> entries.compile());
         return jobs.startAlteration(table, job, plan.foreignKeys(), statement.cancellation());
@@ -176,7 +184,9 @@ public final class OnlineChanges {
 
     /** Removes the provisional jobs of statements that have been undone. */
     public void removeUndone() {
-        for (Job job : List.copyOf(provisional).stream().sorted((a, b) -> Long.compare(b.id(), a.id())).toList()) {
+        for (Job job : List.copyOf(provisional).stream()
+                .sorted((a, b) -> Long.compare(b.id(), a.id()))
+                .toList()) {
             CatalogChange.CutOver cutOver = transaction.changes().cutOverOf(job.tableId());
             if (cutOver == null || !cutOver.jobIds().contains(job.id())) {
                 provisional.remove(job);

@@ -1,5 +1,6 @@
 package org.tarndb.txn.sequence;
 
+import java.util.stream.Stream;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
@@ -20,7 +21,6 @@ import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.CommitRecord;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -64,13 +64,24 @@ public final class Sequences {
         try {
             counters.clear();
             DatabaseVersion version = pipeline.tip();
-            for (SequenceDef sequence : version.catalog().objects(SequenceDef.class)) {
+            for (SequenceDef sequence : Stream.concat(version.catalog().objects(SequenceDef.class).stream(), ofJobs(version)).toList()) {
                 counters.put(sequence.counterId(), new Counter(sequence, storedPosition(version, sequence), null));
             }
             hasStalePositions = true;
         } finally {
             countersLock.unlock();
         }
+    }
+
+    /** Returns whether a job fills a column from the counter of a sequence. */
+    public boolean isUsedByJob(SequenceDef sequence) {
+        return ofJobs(pipeline.tip()).anyMatch(filled -> filled.counterId() == sequence.counterId());
+    }
+
+    private static Stream<SequenceDef> ofJobs(DatabaseVersion version) {
+        return version.catalog().tablesWithJobs().stream()
+                .flatMap(table -> table.jobs().stream())
+                .flatMap(job -> job.conversion().sequences().stream());
     }
 
     private static SequencePosition storedPosition(DatabaseVersion version, SequenceDef sequence) {
@@ -250,7 +261,8 @@ public final class Sequences {
         }
 
         boolean isUsedIn(DatabaseVersion version) {
-            return version.catalog().object(sequenceId) instanceof SequenceDef sequence && sequence.counterId() == id;
+            return (version.catalog().object(sequenceId) instanceof SequenceDef sequence && sequence.counterId() == id)
+                    || ofJobs(version).anyMatch(filled -> filled.counterId() == id);
         }
 
         /** Returns null if the next value is in a confirmed block, and otherwise the commit to wait for. */
@@ -371,7 +383,7 @@ public final class Sequences {
             SequencePosition position,
             @Nullable Set<Long> liveCounterIds) implements Preparation {
         @Override
-        public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+        public DatabaseVersion applyTo(DatabaseVersion tip) {
             DatabaseVersion version = tip.withSequencePosition(counterId, position);
             if (liveCounterIds == null) {
                 return version;

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.planner.function.Function.Input;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -19,8 +20,8 @@ final class CatalogFunctions implements FunctionLibrary {
         d.scalar(
                         "nextval(sequence T) -> bigint for text, regclass",
                         "Advances a sequence and returns the new value.",
-                        a -> session(a).nextValue(a.print(0), a.context().cancellation()))
-                .volatileResult();
+                        a -> SystemFunctions.services(a).nextValue(a.print(0), a.context().cancellation()))
+                .volatileResult(Input.LEADER);
         d.scalar(
                         "currval(sequence T) -> bigint for text, regclass",
                         "The session's latest value of a sequence.",

@@ -5,6 +5,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.env.Env;
@@ -53,26 +54,26 @@ final class SystemFunctions implements FunctionLibrary {
                         "now current_timestamp transaction_timestamp() -> timestamptz",
                         "Start of the transaction.",
                         SystemFunctions::now)
-                .stable();
+                .stable(Input.CLOCK);
         d.scalar(
                         "localtimestamp() -> timestamp",
                         "Start of the transaction in the session time zone.",
                         SystemFunctions::localNow)
-                .stable();
+                .stable(Input.CLOCK);
         d.scalar("current_date() -> date", "Date of `localtimestamp`.", a -> DateTimes.timestampToDate(localNow(a)))
-                .stable();
+                .stable(Input.CLOCK);
         d.scalar(
                         "localtime() -> time",
                         "Time of `localtimestamp`.",
                         a -> Math.floorMod(localNow(a), DateTimes.MICROS_PER_DAY))
-                .stable();
+                .stable(Input.CLOCK);
         d.scalar(
                         "statement_timestamp() -> timestamptz",
                         "Start of the statement.",
                         a -> DateTimes.toMicros(a.context().statementTime()))
                 .stable();
         d.scalar("clock_timestamp() -> timestamptz", "Actual current time.", SystemFunctions::clockTime)
-                .volatileResult();
+                .volatileResult(Input.LEADER);
         d.scalar("pg_sleep(seconds float8) -> text", "Waits, and returns an empty string.", a -> sleep(a, a.real(0)))
                 .volatileResult();
         d.scalar(
@@ -87,9 +88,9 @@ final class SystemFunctions implements FunctionLibrary {
                         "gen_random_uuid uuidv4 uuid_generate_v4 random_uuid() -> uuid",
                         "Random UUID.",
                         a -> a.context().entropy().nextUuid())
-                .volatileResult();
+                .volatileResult(Input.LEADER);
         d.scalar("uuidv7([shift interval]) -> uuid", "Time-ordered UUID.", SystemFunctions::timeOrderedUuid)
-                .volatileResult();
+                .volatileResult(Input.LEADER);
         d.scalar(
                         "uuid_extract_version(uuid) -> smallint",
                         "Version of an RFC 9562 UUID.",

@@ -1,0 +1,99 @@
+package org.tarndb.planner.constraint;
+
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Call;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.exec.modify.RowExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.function.BoundedContext;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Function.Input;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.RowExpression;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The value that ALTER TABLE computes from a row and assigns to a column, including the check of the column's domain.
+ * Thread-safe if its context is.
+ */
+public final class ColumnConversion implements RowExpression {
+    private final CompiledRowExpression value;
+    private final @Nullable RowExpr domainCheck;
+    private final ColumnDef column;
+    private final String label;
+    private final EvaluationContext context;
+    private final Input input;
+    private final boolean namesItsSequences;
+
+    /** @param value an expression whose column references are the ordinals of the table */
+    ColumnConversion(TableDef table, Expr value, ColumnDef column, BindContext names, EvaluationContext context) {
+        Expr check = column.domain() != null && column.domain().hasConstraints()
+                ? DomainBinder.checkColumn(column, 0, names)
+                : null;
+        this.value = RowExpressionBinder.compact(value).compile();
+        this.domainCheck = check == null ? null : new RowExpr(check);
+        this.column = column;
+        this.label = table.name() + "." + column.name();
+        this.context = context;
+        this.input = check != null && Exprs.input(check) == Input.SESSION ? Input.SESSION : Exprs.input(value);
+        this.namesItsSequences = !Exprs.contains(
+                value,
+                part -> part instanceof Call call
+                        && call.function().sqlName().equals("nextval")
+                        && !(call.arguments().get(0) instanceof Literal));
+    }
+
+    /** Binds an expression over the columns of a table, as in a USING clause. */
+    public static ColumnConversion bind(
+            TableDef table, Expression value, ColumnDef column, BindContext names, EvaluationContext context) {
+        Expr bound = new ExpressionBinder(names, RowScope.of(table, null), "transform expressions")
+                .bindAssigned(value, column);
+        return new ColumnConversion(table, bound, column, names, context);
+    }
+
+    /** Returns whether a background job, which knows only the time and the time zone, gets the same results. */
+    public boolean isReproducible() {
+        return input.compareTo(Input.CLOCK) <= 0;
+    }
+
+    /** Returns whether the value is volatile but independent of the row, and a job can evaluate it without a session. */
+    public boolean isFill() {
+        return input == Input.LEADER && columns().isEmpty() && namesItsSequences;
+    }
+
+    @Override
+    public SqlType type() {
+        return column.type();
+    }
+
+    @Override
+    public List<Integer> columns() {
+        return value.columns();
+    }
+
+    @Override
+    public @Nullable Object evaluate(RowLayout layout, byte[] row) {
+        return evaluate(layout, row, context);
+    }
+
+    @Nullable
+    Object evaluate(RowLayout layout, byte[] row, EvaluationContext context) {
+        Object assigned = Casts.assign(
+                value.evaluate(layout, row, context),
+                value.type(),
+                column.type(),
+                label,
+                context.session().zone());
+        return domainCheck == null ? assigned : domainCheck.evaluate(unused -> assigned, new BoundedContext(context));
+    }
+}
