@@ -4,6 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.planner.session.Client.ERROR;
 
+import org.tarndb.txn.job.Jobs;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.commit.JournalEntry;
+import org.tarndb.txn.commit.CommitRecord;
+import java.util.HashSet;
+import java.util.Set;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,26 +49,35 @@ class MigrationModelTest {
     void equalsSerialExecutionInCommitOrder() {
         // In seed 618, a write reads a table under migration. In the others, it is planned on DDL that rolls back.
         LongStream.concat(seeds(Sweep.count(50, 200)), LongStream.of(618, 4886, 52919, 75404))
-                .forEach(seed -> {
-                    Schedule schedule = new Schedule(seed, true);
-                    try {
-                        schedule.run();
-                        schedule.replaySerially();
-                    } catch (AssertionError | RuntimeException e) {
-                        throw new AssertionError("seed " + seed + "\n" + String.join("\n", schedule.log), e);
-                    }
-                });
+                .forEach(seed -> compareWithSerialExecution(seed, false));
+    }
+
+    /** The migrations run as online and provisional jobs, and the serial execution uses the blocking form. */
+    @Test
+    @Tag("both-tiers")
+    void jobsEqualSerialExecutionInCommitOrder() {
+        seeds(Sweep.count(25, 150)).forEach(seed -> compareWithSerialExecution(seed, true));
+    }
+
+    private static void compareWithSerialExecution(long seed, boolean online) {
+        Schedule schedule = new Schedule(seed, true, online);
+        try {
+            schedule.run();
+            schedule.replaySerially();
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError("seed " + seed + "\n" + String.join("\n", schedule.log), e);
+        }
     }
 
     @Test
     @Tag("interop")
     void equalsPostgres() throws SQLException {
         for (long seed : seeds(100 * Sweep.BUDGET).toArray()) {
-            Schedule schedule = new Schedule(seed, false);
+            Schedule schedule = new Schedule(seed, false, false);
             schedule.run();
             if (!schedule.outcomes().contains("40P01")) { // The two systems may choose different victims.
                 assertEquals(
-                        runOnPostgres(new Schedule(seed, false).workload, schedule.turns),
+                        runOnPostgres(new Schedule(seed, false, false).workload, schedule.turns),
                         schedule.outcomes() + schedule.contents,
                         () -> "seed " + seed + "\n" + String.join("\n", schedule.log));
             }
@@ -101,6 +117,7 @@ class MigrationModelTest {
     private static final class Schedule {
         private final long seed;
         private final boolean faults;
+        private final boolean online;
         private final Random random;
         private final MigrationWorkload workload;
         private final List<String> log = new ArrayList<>();
@@ -114,14 +131,16 @@ class MigrationModelTest {
         /** The first and last position in that list at which each transaction may have taken effect. */
         private final Map<Attempt, int[]> windows = new LinkedHashMap<>();
 
+        private final Set<Attempt> rejectedByJob = new HashSet<>();
         private List<String> contents = List.of();
 
         /** @param faults whether to delay and reject commits, let time pass, and use all isolation levels */
-        Schedule(long seed, boolean faults) {
+        Schedule(long seed, boolean faults, boolean online) {
             this.seed = seed;
             this.faults = faults;
+            this.online = online;
             this.random = new Random(new Random(seed).nextLong());
-            this.workload = new MigrationWorkload(random, !faults || random.nextBoolean(), seed % 3 == 0);
+            this.workload = new MigrationWorkload(random, !faults || random.nextBoolean(), seed % 3 == 0, online);
         }
 
         String outcomes() {
@@ -144,6 +163,8 @@ class MigrationModelTest {
                 MigrationWorkload.SETUP.forEach(admin::run);
                 journal.setAutomatic(!faults);
                 interleave(scheduler, db, journal);
+                journal.setAutomatic(true);
+                scheduler.runUntilIdle();
                 contents = contents(admin::outcome);
                 assertEquals(List.of(), db.database().lockStatuses());
                 db.close();
@@ -160,11 +181,10 @@ class MigrationModelTest {
                 clients.add(db.connect());
                 clients.get(clients.size() - 1).run("SET default_transaction_isolation = '" + program.isolation + "'");
             }
-            journal.onAppend(csn -> {
+            clients.get(0).run("SET online_ddl = " + (online ? "prefer" : "off"));
+            journal.onAppend((record, csn) -> {
                 positions.put(csn, prepared.size());
-                prepared.add(Objects.requireNonNull(
-                                programsByThread.get(Thread.currentThread().getName()))
-                        .current());
+                prepared.add(attemptOf(CommitRecord.decode(record, "record"), programsByThread));
             });
             for (int events = 0; !workload.programs.stream().allMatch(Program::isDone); events++) {
                 assertTrue(events < 5000, "stalled");
@@ -174,12 +194,25 @@ class MigrationModelTest {
                 } else if (actors.get(next).isIdle()
                         && !workload.programs.get(next).isDone()) {
                     turns.add(next);
-                    actors.get(next).call(() -> step(workload.programs.get(next), clients.get(next), journal));
+                    actors.get(next).call(() -> step(workload.programs.get(next), clients.get(next), journal, db.database().jobs()));
                 }
                 if (!faults || random.nextBoolean()) {
                     scheduler.runUntilIdle();
                 }
             }
+        }
+
+        /** Returns the transaction that a record commits, which has no statements for the bookkeeping of a job. */
+        private Attempt attemptOf(JournalEntry record, Map<String, Program> programsByThread) {
+            if (record.id() != null) {
+                return Objects.requireNonNull(programsByThread.get(Thread.currentThread().getName())).current();
+            }
+            if (record.changes().catalogChanges().stream().noneMatch(CatalogChange.CutOver.class::isInstance)) {
+                return new Attempt();
+            }
+            Attempt migration = workload.programs.get(0).current();
+            prepared.replaceAll(earlier -> earlier == migration ? new Attempt() : earlier); // It was rolled back.
+            return migration;
         }
 
         private void disturb(DeterministicScheduler scheduler, ControlledJournal journal) {
@@ -198,7 +231,7 @@ class MigrationModelTest {
             }
         }
 
-        private void step(Program program, Client client, ControlledJournal journal) {
+        private void step(Program program, Client client, ControlledJournal journal, Jobs jobs) {
             int firstPending = journal.pendingCsns().stream()
                     .findFirst()
                     .map(positions::get)
@@ -207,7 +240,11 @@ class MigrationModelTest {
             program.step(sql -> {
                 String name = Thread.currentThread().getName();
                 log.add(name + " (" + program.isolation + "): " + sql);
+                long endedJobs = jobs.statuses().stream().filter(JobStatus::isEnded).count();
                 String outcome = client.outcome(sql);
+                if (outcome.startsWith(ERROR + "23") && program != workload.programs.get(0) && jobs.statuses().size() > endedJobs) {
+                    rejectedByJob.add(program.current());
+                }
                 log.add(name + " -> " + outcome);
                 assertTrue(
                         !outcome.equals(ERROR + "40001") || !program.isolation.equals("READ COMMITTED"),
@@ -223,6 +260,9 @@ class MigrationModelTest {
          */
         void replaySerially() {
             windows.keySet().removeIf(attempt -> prepared.contains(attempt) || attempt.failure.startsWith("40"));
+            // A job rejects the rows that its target would, even if it then fails or takes effect much later.
+            windows.keySet().removeIf(rejectedByJob::contains);
+            windows.keySet().removeIf(attempt -> online && attempt.failure.equals("0A000")); // No job can do it.
             try (InMemoryDatabase db = new InMemoryDatabase();
                     Client client = db.connect()) {
                 MigrationWorkload.SETUP.forEach(client::run);
@@ -245,7 +285,7 @@ class MigrationModelTest {
         private static List<String> replay(Client client, Attempt attempt, String end) {
             client.run("BEGIN");
             List<String> outcomes =
-                    attempt.statements.stream().map(client::outcome).toList();
+                    attempt.statements.stream().map(sql -> client.outcome(sql.replace(MigrationWorkload.ONLINE, ""))).toList();
             client.run(end);
             return outcomes;
         }

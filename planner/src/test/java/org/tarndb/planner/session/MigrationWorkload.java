@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * reuse and swap the names of tables and columns. The SQL is valid on PostgreSQL too.
  */
 final class MigrationWorkload {
+    static final String ONLINE = " ONLINE";
     private static final int WRITERS = 3;
 
     static final List<String> SETUP = List.of(
@@ -101,13 +102,16 @@ final class MigrationWorkload {
     private final boolean copies;
     private int lastValue = 2;
 
-    /** @param copies whether writers also copy rows between the tables */
-    MigrationWorkload(Random random, boolean readCommitted, boolean copies) {
+    /**
+     * @param copies whether writers also copy rows between the tables
+     * @param online whether the migrations include every kind of task, and use ONLINE outside transaction blocks
+     */
+    MigrationWorkload(Random random, boolean readCommitted, boolean copies, boolean online) {
         this.copies = copies;
         this.random = random;
         this.readCommitted = readCommitted;
         List<Unit> migrations = new ArrayList<>();
-        repeat(2).forEach(i -> migrations.addAll(migration()));
+        repeat(2).forEach(i -> migrations.addAll(online && random.nextInt(4) > 0 ? jobs() : migration()));
         programs.add(new Program(isolation(), migrations));
         for (int writer = 0; writer < WRITERS; writer++) {
             int owner = writer;
@@ -166,6 +170,39 @@ final class MigrationWorkload {
                 .replace("$old", pick("1", "2") + owner)
                 .replace("$value", Integer.toString(value))
                 .replace("$owner", Integer.toString(owner));
+    }
+
+    private List<Unit> jobs() {
+        String table = pick("t", "t", "u");
+        List<String> statements = new ArrayList<>();
+        repeat(3).forEach(i -> statements.add("ALTER TABLE " + table + " " + action().replace("$value", Integer.toString(++lastValue))));
+        if (random.nextBoolean()) {
+            return statements.stream()
+                    .map(sql -> new Unit(List.of(sql + (sql.contains("UNIQUE") ? ", ALTER n DROP NOT NULL" : "") + ONLINE), false))
+                    .toList();
+        }
+        if (random.nextInt(3) == 0) {
+            statements.add(random.nextInt(statements.size()), "SAVEPOINT s");
+            statements.add(statements.indexOf("SAVEPOINT s") + 2, "ROLLBACK TO s");
+        }
+        if (random.nextBoolean()) {
+            statements.add(1 + random.nextInt(statements.size()), "UPDATE " + table + " SET n = n + 1");
+        }
+        return List.of(new Unit(statements, true));
+    }
+
+    private String action() {
+        return pick(
+                "ALTER n TYPE bigint USING n * 2",
+                "ALTER a TYPE varchar(9) USING upper(a), ALTER n SET NOT NULL",
+                "ALTER id TYPE numeric",
+                "ALTER id TYPE int USING id + 1000",
+                "ALTER a SET NOT NULL",
+                "ADD CHECK (n < 12)",
+                "ADD g$value text GENERATED ALWAYS AS (b || '!') STORED",
+                "ADD CONSTRAINT u$value UNIQUE (a, b)",
+                "DROP CONSTRAINT IF EXISTS k1, DROP CONSTRAINT IF EXISTS k2, ADD PRIMARY KEY (id, n)",
+                "ADD r$value int REFERENCES u, DROP b");
     }
 
     private List<Unit> migration() {

@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.codec.RowLayout;
 import java.util.Objects;
@@ -186,7 +187,7 @@ public final class RowConversion {
 
     /** Returns whether a cast between two types either fails or returns an equal value. */
     public static boolean preservesValues(SqlType from, SqlType to) {
-        return Casts.isIdentity(from, to) || (from.kind().isInteger() && to.kind().isInteger());
+        return Casts.isIdentity(from, to) || (from.kind().isInteger() && (to.kind().isInteger() || (to.kind() == TypeKind.DECIMAL && to.scale() >= 0)));
     }
 
     public List<Step> steps() {

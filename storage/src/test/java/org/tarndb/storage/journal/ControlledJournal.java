@@ -1,5 +1,6 @@
 package org.tarndb.storage.journal;
 
+import java.util.function.ObjLongConsumer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class ControlledJournal implements Journal {
     @GuardedBy("this")
     private boolean closed;
 
-    private volatile LongConsumer onAppend = csn -> {};
+    private volatile ObjLongConsumer<JournalRecord> onAppend = (record, csn) -> {};
     private volatile boolean automatic;
 
     /** Sets whether records become durable at once. Enabling this acknowledges the pending records. */
@@ -50,6 +51,11 @@ public final class ControlledJournal implements Journal {
 
     /** Sets a callback that receives each appended CSN. It runs in the appending thread, which may hold latches. */
     public void onAppend(LongConsumer observer) {
+        onAppend((record, csn) -> observer.accept(csn));
+    }
+
+    /** Sets a callback that also receives the record. */
+    public void onAppend(ObjLongConsumer<JournalRecord> observer) {
         onAppend = observer;
     }
 
@@ -165,7 +171,7 @@ public final class ControlledJournal implements Journal {
 
     @Override
     public void append(long csn, JournalRecord record, Durability durability) {
-        onAppend.accept(csn);
+        onAppend.accept(record, csn);
         add(csn, record, durability);
         if (automatic) {
             acknowledge(csn);

@@ -137,7 +137,6 @@ final class JobPlanner {
         if (tasks.isEmpty() && foreignKeyIds.isEmpty()) {
             return null;
         }
-        TableRewriter.requireNoBuild(target, "alter");
         JobDef job = new JobDef(
                 schema.nextId(), conversion(checks), tasks, foreignKeyIds, stores, new TreeMap<>(), null, newSteps.stream().anyMatch(Step::isFill));
         return new Plan(committed, job, foreignKeys);

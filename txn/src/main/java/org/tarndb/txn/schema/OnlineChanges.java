@@ -121,6 +121,8 @@ public final class OnlineChanges {
                     .heapBytes());
         }
         table.withJob(job).entries().forEach(entries -> entries.compile());
+        // A later rollback of what the statement has read would fail it, but not the job.
+        statement.awaitConfirmed(statement.tip());
         return jobs.startAlteration(table, job, plan.foreignKeys(), statement.cancellation());
     }
 

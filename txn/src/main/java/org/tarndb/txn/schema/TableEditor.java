@@ -220,7 +220,7 @@ final class TableEditor {
             TableDef table,
             TableChange.Rewrite change,
             TableAlteration.@Nullable ChangeType changed) {
-        TableRewriter.requireNoBuild(table, "rewrite");
+        TableRewriter.requireNoBuild(table);
         TableAlteration.Using using = changed == null ? null : changed.using();
         DdlRecorder recorder = statement.recorder();
         JobDef.Environment environment = JobPlanner.environment(

@@ -104,7 +104,7 @@ final class TableRewriter {
     }
 
     /** Throws OBJECT_IN_USE if an index or foreign key of the table is being built online. */
-    static void requireNoBuild(TableDef table, String action) {
+    static void requireNoBuild(TableDef table) {
         Stream.concat(
                         table.indexes().stream()
                                 .filter(index -> !index.isActive())
@@ -116,7 +116,7 @@ final class TableRewriter {
                 .ifPresent(object -> {
                     throw new TarnException(
                                     ErrorCode.OBJECT_IN_USE,
-                                    "cannot " + action + " " + table.describe() + " while " + object + " is being built")
+                                    "cannot rewrite " + table.describe() + " while " + object + " is being built")
                             .withHint("Wait for the build to finish, or cancel it.");
                 });
     }
