@@ -25,12 +25,15 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.store.StoreStatus;
+import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.JobWait;
 import org.tarndb.txn.job.ManualBuild;
 
 /** Tests the durability and the memory use of index builds on tables with runs. */
@@ -333,6 +336,28 @@ class LsmBuildTest {
                 ErrorCode.UNIQUE_VIOLATION,
                 Objects.requireNonNull(runBuild().failure()).code());
         db.checkInvariants();
+    }
+
+    @Test
+    void waitsForCompactionInsteadOfStallingWriters() {
+        load();
+        db.close();
+        DatabaseOptions options = DatabaseOptions.defaults().withStorage(new StorageOptions(engine, 4 << 10, 0));
+        db = TestDatabase.onFiles(
+                1, files.kill(), options, STEPS.withStepRows(100), name -> name.startsWith("tarn-build"));
+        db.startBuild("I", false);
+        Actor checkpointer = db.scheduler.background("tarn-checkpoint");
+        checkpointer.hold();
+        assertEquals(JobWait.Reason.CHECKPOINT, runBuild().waitReason());
+        assertEquals(9, StoreStatus.of(entries().entries()).layers());
+
+        Job build = build();
+        checkpointer.release();
+        for (int i = 0; i < 10 && !build.isEnded(); i++) {
+            db.scheduler.advance(TimeUnit.SECONDS.toNanos(1));
+            db.scheduler.runUntilIdle();
+        }
+        assertEquals(JobPhase.DONE, build.status().phase());
     }
 
     @Test

@@ -120,7 +120,8 @@ public final class RowConversion {
             }
             RowExpression value = using == null
                     ? null
-                    : ComputedKey.compiler().compile(before, using, after.columns().get(ordinal), environment);
+                    : ComputedKey.compiler()
+                            .compile(before, using, after.columns().get(ordinal), environment);
             UnaryOperator<byte[]> converter = value == null
                     ? converter(null, null)
                     : converter(row -> value.evaluate(before.layout(), row), value.type());
@@ -135,8 +136,7 @@ public final class RowConversion {
             return new Fill(
                     fillId,
                     valueLayout(),
-                    ComputedKey.compiler()
-                            .compileDefault(after, ordinal, Objects.requireNonNull(using), environment));
+                    ComputedKey.compiler().compileDefault(after, ordinal, Objects.requireNonNull(using), environment));
         }
     }
 
@@ -210,7 +210,10 @@ public final class RowConversion {
             for (CheckDef check : checks) {
                 conditions.add(ComputedKey.compiler().compile(target, check.sql(), null, environment));
             }
-            result = new Compiled(steps.stream().map(step -> step.compile(storedLayout())).toList(), steps.stream().filter(Step::isFill).map(Step::compileFill).toList(), conditions);
+            result = new Compiled(
+                    steps.stream().map(step -> step.compile(storedLayout())).toList(),
+                    steps.stream().filter(Step::isFill).map(Step::compileFill).toList(),
+                    conditions);
             compiled = result;
         }
         return result;

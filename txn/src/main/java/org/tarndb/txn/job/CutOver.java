@@ -1,5 +1,12 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.txn.constraint.ReferenceScan;
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.run.Pin;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -73,14 +80,40 @@ final class CutOver extends LockOwner implements AutoCloseable {
         context.locks.acquire(this, LockKey.table(id), LockMode.ACCESS_EXCLUSIVE, timeoutNanos, cancellation);
     }
 
-    /** Prepares the commit. The locks must be held. */
+    /** Prepares the commit. The locks must be held. Throws FOREIGN_KEY_VIOLATION for the default of a new column. */
     StepOutcome prepare() {
         long tableId = job.target().id();
         List<CatalogChange> changes = new ArrayList<>(CatalogChange.decode(completion.changes()));
         changes.add(0, new CatalogChange.CutOver(tableId, List.of(job.id())));
+        try (Pin pin = context.stores.pin()) {
+            DatabaseVersion before = context.pipeline.tip();
+            try {
+                checkConstantKeys(before, changes);
+            } catch (TarnException e) {
+                if (haveSameRows(context.pipeline.confirmed(), before)) {
+                    throw e;
+                }
+                return new StepOutcome.WaitFor(before.csn());
+            }
+            return commit(changes, before);
+        }
+    }
+
+    private void checkConstantKeys(DatabaseVersion before, List<CatalogChange> changes) {
+        TableDef table = before.catalog().table(job.target().id());
+        if (table != null && table.job(job.id()) != null) {
+            DatabaseVersion after = ChangeApplier.apply(before, new Changes(changes, WriteSet.EMPTY, Map.of()));
+            ReferenceScan.checkConstantKeys(
+                    table, job.target(), Objects.requireNonNull(after.table(table.id())).rows(), () -> after);
+        }
+    }
+
+    /** Abandons the attempt if a cascading rollback has changed the checked rows. */
+    private StepOutcome commit(List<CatalogChange> changes, DatabaseVersion checked) {
+        long tableId = job.target().id();
         StepOutcome outcome = CatalogCommit.prepareIf(context.pipeline, tip -> {
             TableDef table = tip.catalog().table(tableId);
-            return table == null || table.job(job.id()) == null ? null : changes;
+            return table != null && table.job(job.id()) != null && haveSameRows(tip, checked) ? changes : null;
         });
         if (outcome instanceof StepOutcome.Prepared prepared) {
             context.exclusiveCommits.add(
@@ -92,6 +125,11 @@ final class CutOver extends LockOwner implements AutoCloseable {
             }
         }
         return outcome;
+    }
+
+    private boolean haveSameRows(DatabaseVersion first, DatabaseVersion second) {
+        return completion.lockedIds().stream()
+                .allMatch(id -> first.table(id) == null || first.rowsCsn(id) == second.rowsCsn(id));
     }
 
     /** Releases the locks. */

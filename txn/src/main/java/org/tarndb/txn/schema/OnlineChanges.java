@@ -1,5 +1,7 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.constraint.ReferenceScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -138,6 +140,7 @@ public final class OnlineChanges {
             }
             transaction.advanceReadVersion(statement.tip());
         }
+        checkConstantKeys(statement);
         transaction.discardOwnSnapshot(); // It has provided no rows, and lacks those written during the jobs.
     }
 
@@ -145,6 +148,7 @@ public final class OnlineChanges {
     public void cutOver(RunningStatement statement) {
         DeferredDdl deferred = transaction.deferred();
         deferred.locks().forEach((id, mode) -> statement.lock(LockKey.table(id), mode));
+        checkConstantKeys(statement);
         deferred.locks().forEach((id, mode) -> {
             TableDef table = statement.catalog().table(id);
             CatalogChange.CutOver cutOver = transaction.changes().cutOverOf(id);
@@ -157,6 +161,22 @@ public final class OnlineChanges {
         });
         transaction.advanceReadVersion(statement.tip());
         transaction.setDeferred(DeferredDdl.NONE);
+    }
+
+    private void checkConstantKeys(RunningStatement statement) {
+        DatabaseVersion tip = statement.tip();
+        Changes changes = transaction.changes();
+        for (TableDef committed : tip.catalog().tablesWithJobs()) {
+            CatalogChange.CutOver cutOver = changes.cutOverOf(committed.id());
+            TableDef target = statement.catalog().table(committed.id());
+            if (cutOver != null && target != null && transaction.deferred().covers(committed.id())) {
+                ReferenceScan.checkConstantKeys(
+                        committed,
+                        target,
+                        cutOver.applyTo(committed, Objects.requireNonNull(tip.table(committed.id()))).rows(),
+                        () -> ChangeApplier.apply(tip, changes, transaction.sorts()));
+            }
+        }
     }
 
     private void adoptStores(RunningStatement statement, TableDef table, CatalogChange.CutOver cutOver) {

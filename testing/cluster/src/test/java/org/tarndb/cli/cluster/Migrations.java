@@ -1,6 +1,7 @@
 package org.tarndb.cli.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,10 +33,10 @@ final class Migrations {
     /** Starts a change of each table. They take up to a few seconds, so that faults hit them in different phases. */
     Migrations(LocalCluster cluster, Random random, int round) throws InterruptedException {
         this.cluster = cluster;
-        this.marker = "round_" + round;
+        this.marker = "round_" + (round + 1);
         for (String table : ListAppend.TABLES) {
             String alter = "ALTER TABLE " + table + " " + ACTIONS.get(random.nextInt(ACTIONS.size()))
-                    + ", DROP CONSTRAINT IF EXISTS round_" + (round - 1) + ", ADD CONSTRAINT " + marker
+                    + ", DROP CONSTRAINT IF EXISTS round_" + round + ", ADD CONSTRAINT " + marker
                     + " CHECK (items <> '')";
             if (random.nextInt(4) == 0) {
                 LocalNode leader = cluster.leader();
@@ -52,14 +53,17 @@ final class Migrations {
     }
 
     private boolean start(String table, String alter, int shift) throws SQLException {
-        long rows = Long.parseLong(cluster.run("SELECT count(*) + 2 FROM " + table).get(0));
+        long rows =
+                Long.parseLong(cluster.run("SELECT count(*) + 2 FROM " + table).get(0));
         try {
             cluster.run(alter + " ONLINE NOWAIT WITH (max_rows_per_second = " + (rows << shift) + ")");
         } catch (SQLException e) {
             // An earlier attempt with an unknown outcome has started or finished the job.
-            if (!List.of("55006", "42710").contains(e.getSQLState())) {
-                throw e;
+            if (List.of("55006", "42710").contains(e.getSQLState())) {
+                return true;
             }
+            assertTrue(Clients.isExpected(e), e::toString);
+            throw e;
         }
         return true;
     }
@@ -103,7 +107,8 @@ final class Migrations {
                         marker);
                 if (certain && found.isEmpty()) {
                     List<String> jobs = cluster.run(
-                            "SELECT phase, ended IS NULL, error FROM information_schema.tarn_jobs WHERE table_name = ?", table);
+                            "SELECT phase, ended IS NULL, error FROM information_schema.tarn_jobs WHERE table_name = ?",
+                            table);
                     assertEquals(List.of(marker), found, table + " has the jobs " + jobs);
                 }
                 return true;
