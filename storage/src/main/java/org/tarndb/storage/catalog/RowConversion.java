@@ -1,17 +1,18 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.codec.RowLayout;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+import java.util.function.BinaryOperator;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.RowLayout;
-import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
@@ -186,8 +187,7 @@ public final class RowConversion {
 
     /** Returns whether a cast between two types either fails or returns an equal value. */
     public static boolean preservesValues(SqlType from, SqlType to) {
-        return Casts.isIdentity(from, to)
-                || (from.kind().isInteger() && to.kind().isInteger());
+        return Casts.isIdentity(from, to) || (from.kind().isInteger() && (to.kind().isInteger() || (to.kind() == TypeKind.DECIMAL && to.scale() >= 0)));
     }
 
     public List<Step> steps() {

@@ -141,7 +141,6 @@ final class JobPlanner {
         if (tasks.isEmpty() && foreignKeyIds.isEmpty()) {
             return null;
         }
-        TableRewriter.requireNoBuild(target, "alter");
         JobDef job = new JobDef(
                 schema.nextId(),
                 conversion(checks),
@@ -273,20 +272,26 @@ final class JobPlanner {
         return found.contains(-1) ? null : found;
     }
 
-    private boolean isNewAndNull(int ordinal) {
+    /** Returns whether all rows have a new column's default. */
+    private boolean isConstant(int ordinal) {
         return ordinalIn(committed, target, ordinal) < 0
+                && steps.stream().noneMatch(step -> step.rewrites(target.columnNumber(ordinal)));
+    }
+
+    private boolean isAlwaysNull(int ordinal) {
+        return isConstant(ordinal)
                 && Stream.concat(steps.stream().map(Step::before), Stream.of(target))
                         .allMatch(table -> ordinalIn(table, target, ordinal) < 0
-                                || table.missingValue(ordinalIn(table, target, ordinal)) == null)
-                && steps.stream().noneMatch(step -> step.rewrites(target.columnNumber(ordinal)));
+                                || table.missingValue(ordinalIn(table, target, ordinal)) == null);
     }
 
     private void planForeignKey(ForeignKeyDef key) {
         ForeignKeyDef before = known.foreignKey(key.id());
         if (!key.isValidated()
                 || (before != null && before.isValidated())
-                || key.columns().stream().anyMatch(this::isNewAndNull)) {
-            return;
+                || key.columns().stream().anyMatch(this::isAlwaysNull)
+                || key.columns().stream().allMatch(this::isConstant)) {
+            return; // The cut-over looks up a constant.
         }
         foreignKeyIds.add(key.id());
         if (committed.foreignKey(key.id()) != null) {
