@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.txn.ddl.ForeignKeySpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -275,6 +277,53 @@ class CutOverTest {
         insert.result();
         submit(writer::commit).result();
         assertEquals(JobPhase.DONE, job.status().phase());
+    }
+
+    private static void addReferenceTo7(SchemaEditor schema) {
+        TableDef table = schema.alterTable(
+                Objects.requireNonNull(schema.latestCatalog().table(TestDatabase.T)),
+                new TableAlteration.AddColumn(Alteration.column("R", true), 7L));
+        schema.constraints()
+                .addForeignKey(table, new ForeignKeySpec(
+                        "R_FKEY", List.of(table.ordinalOf("R")), Alteration.PARENT, List.of(), ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, false, false));
+    }
+
+    private void deleteParent7() {
+        commit(transaction -> transaction.execute("DELETE", Cancellation.never(), scope -> {
+            TableDef parent = Objects.requireNonNull(scope.view().catalog().table(Alteration.PARENT));
+            byte[] key = parent.keyCodec().encode(7L);
+            return TestRows.delete(scope.rows(), parent, key, scope.view().table(parent).get(key));
+        }));
+    }
+
+    @Test
+    void looksUpConstantReferenceAtCutOver() {
+        Transaction migration = db.begin();
+        provisionally(migration, CutOverTest::addReferenceTo7).result();
+        provisionally(migration, Alteration.DIVIDE_B::apply).result();
+        deleteParent7();
+        assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, codeOf(submit(migration::commit)));
+
+        Transaction retry = db.begin();
+        assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, codeOf(provisionally(retry, CutOverTest::addReferenceTo7)));
+        submit(retry::commit).result();
+        assertEquals(JobPhase.FAILED, start(CutOverTest::addReferenceTo7, JobSettings.DEFAULT).status().phase());
+
+        commit(transaction -> insert(transaction, Alteration.PARENT, 7L));
+        assertEquals(JobPhase.DONE, start(CutOverTest::addReferenceTo7, JobSettings.DEFAULT).status().phase());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"INDEX_E", "NOT_NULL_B", "REFERENCE_B"})
+    void runsBesideIndexBuildUnlessItRewrites(Alteration change) {
+        Job[] build = new Job[1];
+        submit(() -> build[0] = db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", true).withOptions(PAUSED.toOptions()))).result();
+        Transaction migration = db.begin();
+        assertEquals(ErrorCode.OBJECT_IN_USE, codeOf(provisionally(migration, Alteration.DIVIDE_B::apply)));
+        provisionally(migration, change::apply).result();
+        submit(migration::commit).result();
+        submit(build[0]::resume);
+        assertEquals(JobPhase.DONE, build[0].status().phase());
     }
 
     @Test

@@ -230,6 +230,9 @@ final class JobWorker implements Runnable {
         } finally {
             progress.endWait();
         }
+        if (outcome instanceof StepOutcome.WaitFor waitFor) {
+            awaitDecided(JobWait.Reason.REFERENCE, waitFor.csn());
+        }
         return outcome instanceof StepOutcome.Prepared prepared && awaitActivation(prepared.commit());
     }
 

@@ -1,5 +1,7 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.constraint.ReferenceScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -121,6 +123,8 @@ public final class OnlineChanges {
                     .heapBytes());
         }
         table.withJob(job).entries().forEach(entries -> entries.compile());
+        // A later rollback of what the statement has read would fail it, but not the job.
+        statement.awaitConfirmed(statement.tip());
         return jobs.startAlteration(table, job, plan.foreignKeys(), statement.cancellation());
     }
 
@@ -136,13 +140,15 @@ public final class OnlineChanges {
             }
             transaction.advanceReadVersion(statement.tip());
         }
+        checkConstantKeys(statement);
         transaction.discardOwnSnapshot(); // It has provided no rows, and lacks those written during the jobs.
     }
 
     /** Takes the deferred locks, and makes the transaction read the stores of its jobs. */
-    public void cutOver(RunningStatement statement) {
+    public void cutOver(RunningStatement statement, boolean commits) {
         DeferredDdl deferred = transaction.deferred();
         deferred.locks().forEach((id, mode) -> statement.lock(LockKey.table(id), mode));
+        checkConstantKeys(statement);
         deferred.locks().forEach((id, mode) -> {
             TableDef table = statement.catalog().table(id);
             CatalogChange.CutOver cutOver = transaction.changes().cutOverOf(id);
@@ -150,19 +156,37 @@ public final class OnlineChanges {
                 statement.includeNewestRows(table);
             }
             if (table != null && cutOver != null) {
-                adoptStores(statement, table, cutOver);
+                adoptStores(statement, table, cutOver, commits);
             }
         });
         transaction.advanceReadVersion(statement.tip());
         transaction.setDeferred(DeferredDdl.NONE);
     }
 
-    private void adoptStores(RunningStatement statement, TableDef table, CatalogChange.CutOver cutOver) {
+    private void checkConstantKeys(RunningStatement statement) {
+        DatabaseVersion tip = statement.tip();
+        Changes changes = transaction.changes();
+        for (TableDef committed : tip.catalog().tablesWithJobs()) {
+            CatalogChange.CutOver cutOver = changes.cutOverOf(committed.id());
+            TableDef target = statement.catalog().table(committed.id());
+            if (cutOver != null && target != null && transaction.deferred().covers(committed.id())) {
+                ReferenceScan.checkConstantKeys(
+                        committed,
+                        target,
+                        cutOver.applyTo(committed, Objects.requireNonNull(tip.table(committed.id()))).rows(),
+                        () -> ChangeApplier.apply(tip, changes, transaction.sorts()));
+            }
+        }
+    }
+
+    private void adoptStores(
+            RunningStatement statement, TableDef table, CatalogChange.CutOver cutOver, boolean commits) {
         statement.awaitConfirmed(statement.tip());
         DatabaseVersion tip = statement.tip();
         TableDef committed = Objects.requireNonNull(tip.catalog().table(table.id()));
         TableVersion data = cutOver.applyTo(committed, Objects.requireNonNull(tip.table(table.id())));
-        if (statement.isStale(table, tip)
+        if (!commits
+                && statement.isStale(table, tip)
                 && committed.jobs().stream()
                         .flatMap(job -> job.tasks().stream())
                         .anyMatch(task -> task.kind() != JobDef.Task.Kind.INDEX)) {
