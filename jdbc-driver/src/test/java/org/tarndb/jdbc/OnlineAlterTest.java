@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
+import org.junit.jupiter.api.Test;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -98,6 +99,22 @@ class OnlineAlterTest {
             run(writer, "INSERT INTO t VALUES (0, 0); UPDATE t SET v = 1");
             run(db, "INSERT INTO t VALUES (-1, 0); COMMIT");
             assertEquals(List.of(302L, 301L, 1L), column(db, "SELECT n FROM t WHERE id <= 1 ORDER BY id"));
+        }
+    }
+
+    @Test
+    void fillsOnlyFromSequencesThatTheUserMayAdvance() throws SQLException {
+        try (Connection db = connect("db", "memory")) {
+            run(db, "CREATE USER u; CREATE SEQUENCE secret; GRANT CREATE ON SCHEMA public TO u; SET ROLE u");
+            load(db);
+            run(db, "ALTER TABLE t ADD blocking serial");
+            run(db, "ALTER TABLE t ADD n int GENERATED ALWAYS AS IDENTITY, ADD s serial ONLINE");
+            run(db, "SET online_ddl = prefer");
+            for (String name : List.of("'secret'", "'public.secret'::text")) {
+                Sql.assertState("42501", () -> run(db, "ALTER TABLE t ADD x int DEFAULT nextval(" + name + ")"));
+            }
+            run(db, "RESET ROLE; ALTER TABLE t ADD x int DEFAULT nextval('secret'::text)");
+            assertEquals("300 300 300", value(db, "SELECT concat_ws(' ', max(n), max(s), max(x)) FROM t"));
         }
     }
 

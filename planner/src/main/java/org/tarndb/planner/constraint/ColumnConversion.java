@@ -1,5 +1,6 @@
 package org.tarndb.planner.constraint;
 
+import java.util.Set;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
@@ -33,7 +34,7 @@ public final class ColumnConversion implements RowExpression {
     private final String label;
     private final EvaluationContext context;
     private final Input input;
-    private final boolean namesItsSequences;
+    private final Expr expression;
 
     /** @param value an expression whose column references are the ordinals of the table */
     ColumnConversion(TableDef table, Expr value, ColumnDef column, BindContext names, EvaluationContext context) {
@@ -46,11 +47,7 @@ public final class ColumnConversion implements RowExpression {
         this.label = table.name() + "." + column.name();
         this.context = context;
         this.input = check != null && Exprs.input(check) == Input.SESSION ? Input.SESSION : Exprs.input(value);
-        this.namesItsSequences = !Exprs.contains(
-                value,
-                part -> part instanceof Call call
-                        && call.function().sqlName().equals("nextval")
-                        && !(call.arguments().get(0) instanceof Literal));
+        this.expression = value;
     }
 
     /** Binds an expression over the columns of a table, as in a USING clause. */
@@ -66,9 +63,21 @@ public final class ColumnConversion implements RowExpression {
         return input.compareTo(Input.CLOCK) <= 0;
     }
 
-    /** Returns whether the value is volatile but independent of the row, and a job can evaluate it without a session. */
-    public boolean isFill() {
-        return input == Input.LEADER && columns().isEmpty() && namesItsSequences;
+    /**
+     * Returns whether the value is volatile but independent of the row, and a job can evaluate it without a session.
+     *
+     * @param sequences the qualified names of the sequences that the job may advance
+     */
+    public boolean isFill(Set<String> sequences) {
+        return input == Input.LEADER
+                && columns().isEmpty()
+                && !Exprs.contains(
+                        expression,
+                        part -> part instanceof Call call
+                                && call.function().sqlName().equals("nextval")
+                                && !(call.arguments().get(0) instanceof Literal name
+                                        && name.value() instanceof String text
+                                        && sequences.contains(text)));
     }
 
     @Override

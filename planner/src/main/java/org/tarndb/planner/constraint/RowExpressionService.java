@@ -1,5 +1,6 @@
 package org.tarndb.planner.constraint;
 
+import java.util.Objects;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -123,11 +124,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
             implements SessionServices {
         @Override
         public long nextValue(String name, Cancellation cancellation) {
-            SequenceDef sequence = sequences.get(name);
-            if (sequence == null) {
-                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "a job cannot use sequence " + name);
-            }
-            return counters.applyAsLong(sequence);
+            return counters.applyAsLong(Objects.requireNonNull(sequences.get(name)));
         }
 
         @Override

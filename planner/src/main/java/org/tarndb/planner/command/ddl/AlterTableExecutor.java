@@ -217,10 +217,9 @@ final class AlterTableExecutor {
                     value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
             BindContext names = ddl.newBindContext();
             ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
-            boolean fill =
-                    lockSequences(ObjectReferences.inRowExpression(source, current, names.names(), names.coercer()))
-                            && conversion.isFill()
-                            && !context.session().services().isSeeded();
+            Set<String> sequences =
+                    lockSequences(ObjectReferences.inRowExpression(source, current, names.names(), names.coercer()));
+            boolean fill = conversion.isFill(sequences) && !context.session().services().isSeeded();
             using = new TableAlteration.Using(
                     column.type(),
                     row -> conversion.evaluate(current.layout(), row),
@@ -239,11 +238,11 @@ final class AlterTableExecutor {
     }
 
     /**
-     * Locks the sequences of a column's new value as {@code nextval} would. Returns whether the user may advance them,
-     * which a job does not check again.
+     * Locks the sequences of a column's new value as {@code nextval} would. Returns the names of those that the user
+     * may advance, which a job does not check again.
      */
-    private boolean lockSequences(StoredSql value) {
-        boolean permitted = true;
+    private Set<String> lockSequences(StoredSql value) {
+        Set<String> permitted = new HashSet<>();
         for (ObjectAddress used : Set.copyOf(value.uses())) {
             if (ddl.catalog().object(used.id()) instanceof SequenceDef sequence) {
                 // PostgreSQL computes all columns of a row together, but Tarn computes one column after another.
@@ -255,8 +254,10 @@ final class AlterTableExecutor {
                 }
                 ddl.schema().lock(sequence, LockMode.ROW_EXCLUSIVE);
                 Authorizer user = ddl.latestAuthorizer();
-                permitted &= !sequence.name().isTemporary()
-                        && (user.has(sequence, Privilege.USAGE) || user.has(sequence, Privilege.UPDATE));
+                if (user.has(sequence, Privilege.USAGE)
+                        || user.has(sequence, Privilege.UPDATE)) {
+                    permitted.add(NameResolver.print(sequence.name()));
+                }
             }
         }
         return permitted;
