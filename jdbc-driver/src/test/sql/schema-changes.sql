@@ -283,10 +283,12 @@ UPDATE child SET code = 'b' WHERE id = 2;
 --> COUNT 1
 ALTER TABLE child ADD FOREIGN KEY (parent_id) REFERENCES parent ON DELETE CASCADE,
     ADD FOREIGN KEY (code) REFERENCES parent (code) ON DELETE CASCADE, ADD FOREIGN KEY (boss) REFERENCES child ON DELETE SET NULL;
-ALTER TABLE child ADD other int DEFAULT 1;
-ALTER TABLE child ADD FOREIGN KEY (other) REFERENCES parent;
+ALTER TABLE child ADD other int DEFAULT 3 REFERENCES parent;
+--> ERROR 23503
+ALTER TABLE child ADD other int DEFAULT 1 REFERENCES parent;
 ALTER TABLE child ADD spare int REFERENCES parent;
 ALTER TABLE parent ALTER id TYPE bigint, ALTER code TYPE text;
+ALTER TABLE parent ALTER id TYPE numeric;
 ALTER TABLE child ALTER parent_id TYPE bigint, ALTER id TYPE bigint, ALTER boss TYPE bigint;
 INSERT INTO parent VALUES (5000000000, 'big');
 --> COUNT 1
