@@ -4,21 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.planner.session.Client.ERROR;
 
-import org.tarndb.txn.job.Jobs;
-import org.tarndb.txn.job.JobStatus;
-import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.commit.JournalEntry;
-import org.tarndb.txn.commit.CommitRecord;
-import java.util.HashSet;
-import java.util.Set;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -32,7 +27,12 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.TestStorage;
+import org.tarndb.txn.commit.CommitRecord;
+import org.tarndb.txn.commit.JournalEntry;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.Jobs;
 
 /**
  * Runs migrations against writers under random schedules, and compares the results with two models that know nothing of
@@ -194,7 +194,12 @@ class MigrationModelTest {
                 } else if (actors.get(next).isIdle()
                         && !workload.programs.get(next).isDone()) {
                     turns.add(next);
-                    actors.get(next).call(() -> step(workload.programs.get(next), clients.get(next), journal, db.database().jobs()));
+                    actors.get(next)
+                            .call(() -> step(
+                                    workload.programs.get(next),
+                                    clients.get(next),
+                                    journal,
+                                    db.database().jobs()));
                 }
                 if (!faults || random.nextBoolean()) {
                     scheduler.runUntilIdle();
@@ -205,7 +210,9 @@ class MigrationModelTest {
         /** Returns the transaction that a record commits, which has no statements for the bookkeeping of a job. */
         private Attempt attemptOf(JournalEntry record, Map<String, Program> programsByThread) {
             if (record.id() != null) {
-                return Objects.requireNonNull(programsByThread.get(Thread.currentThread().getName())).current();
+                return Objects.requireNonNull(
+                                programsByThread.get(Thread.currentThread().getName()))
+                        .current();
             }
             if (record.changes().catalogChanges().stream().noneMatch(CatalogChange.CutOver.class::isInstance)) {
                 return new Attempt();
@@ -240,9 +247,12 @@ class MigrationModelTest {
             program.step(sql -> {
                 String name = Thread.currentThread().getName();
                 log.add(name + " (" + program.isolation + "): " + sql);
-                long endedJobs = jobs.statuses().stream().filter(JobStatus::isEnded).count();
+                long endedJobs =
+                        jobs.statuses().stream().filter(JobStatus::isEnded).count();
                 String outcome = client.outcome(sql);
-                if (outcome.startsWith(ERROR + "23") && program != workload.programs.get(0) && jobs.statuses().size() > endedJobs) {
+                if (outcome.startsWith(ERROR + "23")
+                        && program != workload.programs.get(0)
+                        && jobs.statuses().size() > endedJobs) {
                     rejectedByJob.add(program.current());
                 }
                 log.add(name + " -> " + outcome);
@@ -284,8 +294,9 @@ class MigrationModelTest {
 
         private static List<String> replay(Client client, Attempt attempt, String end) {
             client.run("BEGIN");
-            List<String> outcomes =
-                    attempt.statements.stream().map(sql -> client.outcome(sql.replace(MigrationWorkload.ONLINE, ""))).toList();
+            List<String> outcomes = attempt.statements.stream()
+                    .map(sql -> client.outcome(sql.replace(MigrationWorkload.ONLINE, "")))
+                    .toList();
             client.run(end);
             return outcomes;
         }

@@ -175,10 +175,13 @@ final class MigrationWorkload {
     private List<Unit> jobs() {
         String table = pick("t", "t", "u");
         List<String> statements = new ArrayList<>();
-        repeat(3).forEach(i -> statements.add("ALTER TABLE " + table + " " + action().replace("$value", Integer.toString(++lastValue))));
+        repeat(3)
+                .forEach(i -> statements.add(
+                        "ALTER TABLE " + table + " " + action().replace("$value", Integer.toString(++lastValue))));
         if (random.nextBoolean()) {
             return statements.stream()
-                    .map(sql -> new Unit(List.of(sql + (sql.contains("UNIQUE") ? ", ALTER n DROP NOT NULL" : "") + ONLINE), false))
+                    .map(sql -> new Unit(
+                            List.of(sql + (sql.contains("UNIQUE") ? ", ALTER n DROP NOT NULL" : "") + ONLINE), false))
                     .toList();
         }
         if (random.nextInt(3) == 0) {

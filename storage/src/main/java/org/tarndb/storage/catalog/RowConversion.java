@@ -1,24 +1,24 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.env.Env;
-import org.tarndb.storage.codec.RowLayout;
-import java.util.Objects;
-import java.util.function.ToLongFunction;
-import java.util.function.BinaryOperator;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The deterministic mapping from a table's rows to the rows of a job's target. Errors of SQLSTATE classes 22 and 23
@@ -187,7 +187,9 @@ public final class RowConversion {
 
     /** Returns whether a cast between two types either fails or returns an equal value. */
     public static boolean preservesValues(SqlType from, SqlType to) {
-        return Casts.isIdentity(from, to) || (from.kind().isInteger() && (to.kind().isInteger() || (to.kind() == TypeKind.DECIMAL && to.scale() >= 0)));
+        return Casts.isIdentity(from, to)
+                || (from.kind().isInteger()
+                        && (to.kind().isInteger() || (to.kind() == TypeKind.DECIMAL && to.scale() >= 0)));
     }
 
     public List<Step> steps() {

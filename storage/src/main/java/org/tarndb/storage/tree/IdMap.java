@@ -79,7 +79,9 @@ public final class IdMap<V> {
 
     /** Returns the values in the order of their IDs. */
     public List<V> values() {
-        return isEmpty() ? List.of() : ids().stream().map(id -> Objects.requireNonNull(get(id))).toList();
+        return isEmpty()
+                ? List.of()
+                : ids().stream().map(id -> Objects.requireNonNull(get(id))).toList();
     }
 
     private boolean covers(long id) {

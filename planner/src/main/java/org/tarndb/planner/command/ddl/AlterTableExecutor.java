@@ -219,7 +219,8 @@ final class AlterTableExecutor {
             ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
             Set<String> sequences =
                     lockSequences(ObjectReferences.inRowExpression(source, current, names.names(), names.coercer()));
-            boolean fill = conversion.isFill(sequences) && !context.session().services().isSeeded();
+            boolean fill = conversion.isFill(sequences)
+                    && !context.session().services().isSeeded();
             using = new TableAlteration.Using(
                     column.type(),
                     row -> conversion.evaluate(current.layout(), row),
@@ -254,8 +255,7 @@ final class AlterTableExecutor {
                 }
                 ddl.schema().lock(sequence, LockMode.ROW_EXCLUSIVE);
                 Authorizer user = ddl.latestAuthorizer();
-                if (user.has(sequence, Privilege.USAGE)
-                        || user.has(sequence, Privilege.UPDATE)) {
+                if (user.has(sequence, Privilege.USAGE) || user.has(sequence, Privilege.UPDATE)) {
                     permitted.add(NameResolver.print(sequence.name()));
                 }
             }

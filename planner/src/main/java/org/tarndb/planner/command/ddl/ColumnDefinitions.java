@@ -127,7 +127,9 @@ final class ColumnDefinitions {
     private ColumnDef withSequence(ColumnDef column, List<SequenceOption> options) {
         SequenceDef sequence = new SequenceCommands(ddl, options).createFor(table, column);
         // The statement draws the values of existing rows before the table's owner receives the sequence.
-        ddl.schema().access().setOwner(ObjectAddress.of(sequence), ddl.session().authorizer().userId());
+        ddl.schema()
+                .access()
+                .setOwner(ObjectAddress.of(sequence), ddl.session().authorizer().userId());
         sequences.put(column.name(), sequence);
         return column.withDefault(new StoredSql(
                 "nextval(" + SqlPrinter.print(ObjectReferences.literal(sequence.name())) + ")",
