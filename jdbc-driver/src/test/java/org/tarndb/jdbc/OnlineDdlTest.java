@@ -21,6 +21,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -98,6 +99,7 @@ class OnlineDdlTest {
      * An open writer holds up the statement when it requests a lock that excludes writers. The blocks that have been
      * read by then, and afterwards, show whether the statement reads rows without or with that lock.
      */
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("statementsAndForms")
     void explainPredictsWhenWritersWait(String sql, String form) throws Exception {
@@ -207,6 +209,8 @@ class OnlineDdlTest {
                 "CREATE TEMP TABLE n (a int); INSERT INTO n VALUES (1); ALTER TABLE n ALTER a TYPE text",
                 "CREATE VIEW v AS SELECT b FROM t JOIN p USING (id) WHERE a = 1; GRANT SELECT ON t TO PUBLIC",
                 "EXPLAIN SELECT * FROM t JOIN p USING (id) WHERE a > 5",
+                "CREATE INDEX i ON t (a); CREATE INDEX IF NOT EXISTS i ON t (b); ALTER INDEX i RENAME TO j",
+                "ALTER TABLE t ADD n int REFERENCES p DEFERRABLE INITIALLY DEFERRED; SET CONSTRAINTS ALL IMMEDIATE",
                 "PREPARE q AS UPDATE t SET a = 1",
                 "DO $$BEGIN ALTER TABLE t ADD UNIQUE (b); END$$",
                 "SAVEPOINT s; SELECT a FROM t WHERE id = 1; ROLLBACK TO s"
@@ -309,6 +313,40 @@ class OnlineDdlTest {
             assertState("23502", () -> run(writer, "INSERT INTO t DEFAULT VALUES"));
         }
         assertState("22023", () -> run(migration, "SET online_ddl = on"));
+    }
+
+    @Test
+    void canceledJobFailsItsTransaction() throws SQLException {
+        run(migration, "SET online_ddl = prefer; BEGIN; ALTER TABLE t ALTER a TYPE text");
+        run(monitor, "ALTER JOB t CANCEL");
+        assertState("40001", () -> run(migration, "COMMIT"));
+        assertEquals(List.of(1), column(migration, "SELECT a FROM t WHERE id = 1"));
+    }
+
+    @Test
+    void failingListenerCancelsProvisionalJob() throws SQLException {
+        run(migration, "SET online_ddl = prefer");
+        try (Statement statement = migration.createStatement()) {
+            statement.unwrap(JobWatcher.class).setJobListener(job -> {
+                throw new IllegalStateException();
+            });
+            assertState("38000", () -> statement.execute("CREATE INDEX i ON t (b)"));
+        }
+        run(migration, "CREATE INDEX i ON t (b)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Connection.TRANSACTION_REPEATABLE_READ, Connection.TRANSACTION_SERIALIZABLE})
+    void migrationWithReadSnapshotKeepsConcurrentWrites(int isolation) throws SQLException {
+        migration.setTransactionIsolation(isolation);
+        run(migration, "SET online_ddl = require");
+        migration.setAutoCommit(false);
+        column(migration, "SELECT count(*) FROM p"); // Migration tools first read their history.
+        run(migration, "ALTER TABLE t ALTER a TYPE numeric USING a + 0.5");
+        run(writer, "UPDATE t SET a = 7 WHERE id = 1");
+        run(migration, "CREATE INDEX ON t (b)");
+        migration.commit();
+        assertEquals(List.of("7.5"), column(monitor, "SELECT a::text FROM t WHERE b = '1'"));
     }
 
     private void execute(String sql) throws SQLException {

@@ -18,6 +18,7 @@ import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The deterministic mapping from a table's rows to the rows of a job's target. Errors of SQLSTATE classes 22 and 23
@@ -187,7 +188,8 @@ public final class RowConversion {
     /** Returns whether a cast between two types either fails or returns an equal value. */
     public static boolean preservesValues(SqlType from, SqlType to) {
         return Casts.isIdentity(from, to)
-                || (from.kind().isInteger() && to.kind().isInteger());
+                || (from.kind().isInteger()
+                        && (to.kind().isInteger() || (to.kind() == TypeKind.DECIMAL && to.scale() >= 0)));
     }
 
     public List<Step> steps() {
