@@ -108,7 +108,9 @@ class DemoTest {
     @ParameterizedTest
     @ValueSource(strings = {"--engine=lsm", "--rate=0", "--sync-failures=3 --url=jdbc:tarn:mem:migrate"})
     void migratesUnderLoad(String option) throws IOException {
-        assertEquals(List.of("migration"), runDemo(("migrate " + option).split(" ", -1)).findValuesAsText("index"));
+        assertEquals(
+                List.of("migration"),
+                runDemo(("migrate " + option).split(" ", -1)).findValuesAsText("index"));
         assertTrue(output.lines().allMatch(line -> line.matches("\\p{Print}{0,80}")), output);
     }
 

@@ -1,34 +1,19 @@
 package org.tarndb.planner.session;
 
-import java.util.List;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.ObjectName;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.ControlledJournal;
-import org.tarndb.storage.testkit.Actor;
-import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.job.JobOptions;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a write fails instead of a job that has not indexed the duplicated row yet. */
 class DuplicateDuringJobTest {
