@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
+import java.util.concurrent.FutureTask;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -98,6 +99,61 @@ class OnlineAlterTest {
             run(writer, "INSERT INTO t VALUES (0, 0); UPDATE t SET v = 1");
             run(db, "INSERT INTO t VALUES (-1, 0); COMMIT");
             assertEquals(List.of(302L, 301L, 1L), column(db, "SELECT n FROM t WHERE id <= 1 ORDER BY id"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"memory", "lsm"})
+    void timeTravelAndForksSpanTheCutOver(String engine) throws SQLException {
+        String url = "jdbc:tarn:mem:altered_" + engine + ";memtable_size=16kB;default_engine=" + engine;
+        try (Connection db = DriverManager.getConnection(url)) {
+            run(db, "SET DATABASE retention '1 hour'");
+            load(db);
+            run(db, "ALTER TABLE t ALTER id TYPE text USING 'k' || id, ALTER v TYPE numeric USING v + 0.5" + SLOWLY);
+            run(db, "UPDATE t SET v = 1 WHERE id <= 100");
+            String during = value(db, "SELECT confirmed_csn FROM information_schema.tarn_database");
+            try (Connection fork = DriverManager.getConnection("jdbc:tarn:mem:forked_" + engine + ";template=altered_" + engine)) {
+                run(fork, "DELETE FROM t WHERE id > 200");
+                for (Connection each : List.of(db, fork)) {
+                    speedUp(each);
+                    awaitJobs(each);
+                }
+                assertEquals("k99 200.0", value(fork, "SELECT max(id) || ' ' || sum(v) FROM t"));
+            }
+            assertEquals("k99 250.0", value(db, "SELECT max(id) || ' ' || sum(v) FROM t"));
+            assertEquals(
+                    "100 100", value(db, "SELECT max(id) || ' ' || sum(v) FROM t AS OF CSN " + during + " WHERE v = 1"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "INSERT INTO child (parent) VALUES (7)",
+        "INSERT INTO child VALUES (1, 7) ON CONFLICT (id) DO UPDATE SET parent = 8",
+        "UPDATE child SET parent = 9 + 0 * nextval('child_id_seq')",
+        "DELETE FROM t WHERE id = 1"
+    })
+    void waitingWriterContinuesAfterReferencedTableIsCopied(String write) throws Exception {
+        try (Connection db = connect("db", "lsm");
+                Connection writer = connect("db", "lsm");
+                Connection monitor = connect("db", "lsm")) {
+            load(db);
+            run(db, "CREATE TABLE child (id serial PRIMARY KEY, parent int REFERENCES t ON DELETE CASCADE)");
+            run(db, "INSERT INTO child (parent) VALUES (1)");
+            for (String change : List.of("v TYPE text", "id TYPE numeric")) {
+                run(db, "SET online_ddl = require; BEGIN; ALTER TABLE t ALTER " + change);
+                column(db, "SELECT id FROM t WHERE id = 2");
+                FutureTask<Void> waiting = new FutureTask<>(() -> {
+                    run(writer, "BEGIN; " + write + "; ROLLBACK");
+                    return null;
+                });
+                new Thread(waiting).start();
+                Sql.await(() -> waiting.isDone() || !column(monitor, "SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'").isEmpty());
+                boolean waited = !waiting.isDone();
+                run(db, "COMMIT");
+                waiting.get();
+                assertTrue(waited);
+            }
         }
     }
 

@@ -61,7 +61,7 @@ public final class ErrorRedaction {
             message = message.replaceFirst("(?s)(?<= lock) on .*", "");
             showsDetail = false;
         } else if (DATA_ERROR.matcher(state).matches()
-                && (statement instanceof Reindex || changesHiddenRows(user, privileges))) {
+                && (statement instanceof Reindex || changesHiddenRows(user, privileges) || (privileges.requirements().isEmpty() && !ownsSubject(error, user)))) {
             return new TarnException(
                             error.code(),
                             error.code().name().toLowerCase(Locale.ROOT).replace('_', ' '))
@@ -80,7 +80,7 @@ public final class ErrorRedaction {
                 .withoutCause();
     }
 
-    /** Returns false if DDL on the user's table has violated a foreign key of another user's table. */
+    /** Returns false if an error of DDL or of a commit concerns a table that the user cannot read. */
     private static boolean ownsSubject(TarnException error, Authorizer user) {
         TarnException.Subject subject = error.subject();
         SchemaObject table = subject == null || subject.table() == null

@@ -371,6 +371,19 @@ class PrivilegeRulesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ALTER TABLE h ALTER k TYPE int USING k::int", "CREATE INDEX ON h ((k::int))"})
+    void commitDisclosesNoRowsToLaterJob(String ddl) {
+        run(admin, "CREATE TABLE h (k text PRIMARY KEY, n int); INSERT INTO h VALUES ('hidden', 1); GRANT UPDATE ON h TO eve");
+        run(eve, "BEGIN; UPDATE h SET n = 2");
+        // The job reads one row per second, and reaches the bad row last.
+        run(admin, "INSERT INTO h SELECT g, 0 FROM generate_series(1, 1000) g");
+        run(admin, ddl + " ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+        TarnException error = assertThrows(TarnException.class, eve::commit);
+        assertEquals("22P02", error.code().sqlState());
+        assertFalse(error.toString().contains("hidden"), error.toString());
+    }
+
     @Test
     void readerSeesValuesInErrors() {
         run(admin, "ALTER TABLE t ADD CHECK (id > 0 OR secret::int > 0); GRANT SELECT, UPDATE ON t TO eve");

@@ -137,7 +137,12 @@ public sealed class IndexEntries permits TaskEntries {
         try {
             return key(row);
         } catch (TarnException e) {
-            throw isEvaluationError(e) ? writeError(rowKey, e) : e;
+            if (!isEvaluationError(e)) {
+                throw e;
+            }
+            // The subject decides who may see the row's values if a commit reports the error.
+            ObjectName name = table().name();
+            throw writeError(rowKey, e.subject() != null ? e : e.withSubject(new TarnException.Subject(name.schema(), name.name(), null, null)));
         }
     }
 
