@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -123,11 +124,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
             implements SessionServices {
         @Override
         public long nextValue(String name, Cancellation cancellation) {
-            SequenceDef sequence = sequences.get(name);
-            if (sequence == null) {
-                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "a job cannot use sequence " + name);
-            }
-            return counters.applyAsLong(sequence);
+            return counters.applyAsLong(Objects.requireNonNull(sequences.get(name)));
         }
 
         @Override
