@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
-import java.util.concurrent.FutureTask;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -129,7 +129,8 @@ class OnlineAlterTest {
             run(db, "ALTER TABLE t ALTER id TYPE text USING 'k' || id, ALTER v TYPE numeric USING v + 0.5" + SLOWLY);
             run(db, "UPDATE t SET v = 1 WHERE id <= 100");
             String during = value(db, "SELECT confirmed_csn FROM information_schema.tarn_database");
-            try (Connection fork = DriverManager.getConnection("jdbc:tarn:mem:forked_" + engine + ";template=altered_" + engine)) {
+            try (Connection fork =
+                    DriverManager.getConnection("jdbc:tarn:mem:forked_" + engine + ";template=altered_" + engine)) {
                 run(fork, "DELETE FROM t WHERE id > 200");
                 for (Connection each : List.of(db, fork)) {
                     speedUp(each);
@@ -139,17 +140,19 @@ class OnlineAlterTest {
             }
             assertEquals("k99 250.0", value(db, "SELECT max(id) || ' ' || sum(v) FROM t"));
             assertEquals(
-                    "100 100", value(db, "SELECT max(id) || ' ' || sum(v) FROM t AS OF CSN " + during + " WHERE v = 1"));
+                    "100 100",
+                    value(db, "SELECT max(id) || ' ' || sum(v) FROM t AS OF CSN " + during + " WHERE v = 1"));
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "INSERT INTO child (parent) VALUES (7)",
-        "INSERT INTO child VALUES (1, 7) ON CONFLICT (id) DO UPDATE SET parent = 8",
-        "UPDATE child SET parent = 9 + 0 * nextval('child_id_seq')",
-        "DELETE FROM t WHERE id = 1"
-    })
+    @ValueSource(
+            strings = {
+                "INSERT INTO child (parent) VALUES (7)",
+                "INSERT INTO child VALUES (1, 7) ON CONFLICT (id) DO UPDATE SET parent = 8",
+                "UPDATE child SET parent = 9 + 0 * nextval('child_id_seq')",
+                "DELETE FROM t WHERE id = 1"
+            })
     void waitingWriterContinuesAfterReferencedTableIsCopied(String write) throws Exception {
         try (Connection db = connect("db", "lsm");
                 Connection writer = connect("db", "lsm");
@@ -165,7 +168,9 @@ class OnlineAlterTest {
                     return null;
                 });
                 new Thread(waiting).start();
-                Sql.await(() -> waiting.isDone() || !column(monitor, "SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'").isEmpty());
+                Sql.await(() -> waiting.isDone()
+                        || !column(monitor, "SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'")
+                                .isEmpty());
                 boolean waited = !waiting.isDone();
                 run(db, "COMMIT");
                 waiting.get();

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.storage.catalog.ReferentialAction;
-import org.tarndb.txn.ddl.ForeignKeySpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -31,6 +30,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -284,15 +284,25 @@ class CutOverTest {
                 Objects.requireNonNull(schema.latestCatalog().table(TestDatabase.T)),
                 new TableAlteration.AddColumn(Alteration.column("R", true), 7L));
         schema.constraints()
-                .addForeignKey(table, new ForeignKeySpec(
-                        "R_FKEY", List.of(table.ordinalOf("R")), Alteration.PARENT, List.of(), ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, false, false));
+                .addForeignKey(
+                        table,
+                        new ForeignKeySpec(
+                                "R_FKEY",
+                                List.of(table.ordinalOf("R")),
+                                Alteration.PARENT,
+                                List.of(),
+                                ReferentialAction.NO_ACTION,
+                                ReferentialAction.NO_ACTION,
+                                false,
+                                false));
     }
 
     private void deleteParent7() {
         commit(transaction -> transaction.execute("DELETE", Cancellation.never(), scope -> {
             TableDef parent = Objects.requireNonNull(scope.view().catalog().table(Alteration.PARENT));
             byte[] key = parent.keyCodec().encode(7L);
-            return TestRows.delete(scope.rows(), parent, key, scope.view().table(parent).get(key));
+            return TestRows.delete(
+                    scope.rows(), parent, key, scope.view().table(parent).get(key));
         }));
     }
 
@@ -307,17 +317,28 @@ class CutOverTest {
         Transaction retry = db.begin();
         assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, codeOf(provisionally(retry, CutOverTest::addReferenceTo7)));
         submit(retry::commit).result();
-        assertEquals(JobPhase.FAILED, start(CutOverTest::addReferenceTo7, JobSettings.DEFAULT).status().phase());
+        assertEquals(
+                JobPhase.FAILED,
+                start(CutOverTest::addReferenceTo7, JobSettings.DEFAULT)
+                        .status()
+                        .phase());
 
         commit(transaction -> insert(transaction, Alteration.PARENT, 7L));
-        assertEquals(JobPhase.DONE, start(CutOverTest::addReferenceTo7, JobSettings.DEFAULT).status().phase());
+        assertEquals(
+                JobPhase.DONE,
+                start(CutOverTest::addReferenceTo7, JobSettings.DEFAULT)
+                        .status()
+                        .phase());
     }
 
     @ParameterizedTest
     @EnumSource(names = {"INDEX_E", "NOT_NULL_B", "REFERENCE_B"})
     void runsBesideIndexBuildUnlessItRewrites(Alteration change) {
         Job[] build = new Job[1];
-        submit(() -> build[0] = db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", true).withOptions(PAUSED.toOptions()))).result();
+        submit(() -> build[0] = db.database
+                        .jobs()
+                        .start(db.table(), TestDatabase.indexOnB("I", true).withOptions(PAUSED.toOptions())))
+                .result();
         Transaction migration = db.begin();
         assertEquals(ErrorCode.OBJECT_IN_USE, codeOf(provisionally(migration, Alteration.DIVIDE_B::apply)));
         provisionally(migration, change::apply).result();

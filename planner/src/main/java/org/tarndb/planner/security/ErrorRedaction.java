@@ -61,7 +61,9 @@ public final class ErrorRedaction {
             message = message.replaceFirst("(?s)(?<= lock) on .*", "");
             showsDetail = false;
         } else if (DATA_ERROR.matcher(state).matches()
-                && (statement instanceof Reindex || changesHiddenRows(user, privileges) || (privileges.requirements().isEmpty() && !ownsSubject(error, user)))) {
+                && (statement instanceof Reindex
+                        || changesHiddenRows(user, privileges)
+                        || (privileges.requirements().isEmpty() && !ownsSubject(error, user)))) {
             return new TarnException(
                             error.code(),
                             error.code().name().toLowerCase(Locale.ROOT).replace('_', ' '))

@@ -374,7 +374,9 @@ class PrivilegeRulesTest {
     @ParameterizedTest
     @ValueSource(strings = {"ALTER TABLE h ALTER k TYPE int USING k::int", "CREATE INDEX ON h ((k::int))"})
     void commitDisclosesNoRowsToLaterJob(String ddl) {
-        run(admin, "CREATE TABLE h (k text PRIMARY KEY, n int); INSERT INTO h VALUES ('hidden', 1); GRANT UPDATE ON h TO eve");
+        run(
+                admin,
+                "CREATE TABLE h (k text PRIMARY KEY, n int); INSERT INTO h VALUES ('hidden', 1); GRANT UPDATE ON h TO eve");
         run(eve, "BEGIN; UPDATE h SET n = 2");
         // The job reads one row per second, and reaches the bad row last.
         run(admin, "INSERT INTO h SELECT g, 0 FROM generate_series(1, 1000) g");

@@ -142,7 +142,11 @@ public sealed class IndexEntries permits TaskEntries {
             }
             // The subject decides who may see the row's values if a commit reports the error.
             ObjectName name = table().name();
-            throw writeError(rowKey, e.subject() != null ? e : e.withSubject(new TarnException.Subject(name.schema(), name.name(), null, null)));
+            throw writeError(
+                    rowKey,
+                    e.subject() != null
+                            ? e
+                            : e.withSubject(new TarnException.Subject(name.schema(), name.name(), null, null)));
         }
     }
 

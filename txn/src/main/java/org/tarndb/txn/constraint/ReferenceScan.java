@@ -1,8 +1,8 @@
 package org.tarndb.txn.constraint;
 
-import java.util.function.Supplier;
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -61,7 +61,8 @@ public final class ReferenceScan {
         for (ForeignKeyDef key : first.next() ? target.foreignKeys() : List.<ForeignKeyDef>of()) {
             if (key.isValidated()
                     && committed.foreignKey(key.id()) == null
-                    && key.columns().stream().noneMatch(column -> target.layout().isNull(first.value(), column))) {
+                    && key.columns().stream()
+                            .noneMatch(column -> target.layout().isNull(first.value(), column))) {
                 DatabaseVersion version = after.get();
                 ReferenceScan scan = Objects.requireNonNull(of(version, target.id(), key.id()));
                 if (scan.next() && scan.isMissing()) {

@@ -1,14 +1,8 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.txn.constraint.ReferenceScan;
-import org.tarndb.txn.view.WriteSet;
-import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.ChangeApplier;
-import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.run.Pin;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -19,11 +13,17 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.constraint.ReferenceScan;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.view.WriteSet;
 
 /** One attempt to lock a job's tables under rule S2 and to swap their definitions and stores. Not thread-safe. */
 final class CutOver extends LockOwner implements AutoCloseable {
@@ -104,7 +104,10 @@ final class CutOver extends LockOwner implements AutoCloseable {
         if (table != null && table.job(job.id()) != null) {
             DatabaseVersion after = ChangeApplier.apply(before, new Changes(changes, WriteSet.EMPTY, Map.of()));
             ReferenceScan.checkConstantKeys(
-                    table, job.target(), Objects.requireNonNull(after.table(table.id())).rows(), () -> after);
+                    table,
+                    job.target(),
+                    Objects.requireNonNull(after.table(table.id())).rows(),
+                    () -> after);
         }
     }
 

@@ -1,7 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.txn.commit.ChangeApplier;
-import org.tarndb.txn.constraint.ReferenceScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +18,9 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.constraint.ReferenceScan;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.ddl.JobConflicts;
@@ -173,7 +173,8 @@ public final class OnlineChanges {
                 ReferenceScan.checkConstantKeys(
                         committed,
                         target,
-                        cutOver.applyTo(committed, Objects.requireNonNull(tip.table(committed.id()))).rows(),
+                        cutOver.applyTo(committed, Objects.requireNonNull(tip.table(committed.id())))
+                                .rows(),
                         () -> ChangeApplier.apply(tip, changes, transaction.sorts()));
             }
         }

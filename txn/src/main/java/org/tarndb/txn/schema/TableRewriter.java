@@ -106,8 +106,7 @@ final class TableRewriter {
                 .ifPresent(object -> {
                     throw new TarnException(
                                     ErrorCode.OBJECT_IN_USE,
-                                    "cannot rewrite " + table.describe() + " while " + object
-                                            + " is being built")
+                                    "cannot rewrite " + table.describe() + " while " + object + " is being built")
                             .withHint("Wait for the build to finish, or cancel it.");
                 });
     }
