@@ -347,6 +347,66 @@ class CutOverTest {
         assertEquals(JobPhase.DONE, build[0].status().phase());
     }
 
+    /** Passes each row's value of C on to the previous row, in one statement. */
+    private static void rotateC(Transaction transaction) {
+        transaction.execute("UPDATE", Cancellation.never(), scope -> {
+            TableDef table = Objects.requireNonNull(scope.view().catalog().table(TestDatabase.T));
+            scope.lockTarget(table, SearchPath.DEFAULT);
+            List<Object> values = column(scope.view(), Alteration.C);
+            RowCursor rows = scope.view().table(table).scan(KeyRange.all(), false);
+            for (int i = 1; rows.next(); i++) {
+                Object[] row = table.layout().decode(rows.row());
+                row[Alteration.C] = values.get(i % values.size());
+                TestRows.update(scope.rows(), table, rows.key(), rows.row(), table.layout().encode(row));
+            }
+            return 0;
+        });
+    }
+
+    @Test
+    void passesNewKeysBetweenRowsOfSpilledTransaction() {
+        commit(transaction -> LongStream.rangeClosed(5, 100).forEach(id -> insert(transaction, id, 1L)));
+        Transaction migration = db.begin();
+        // With this many rows, dumps and throttled writers need time to pass.
+        Call<?> ready = provisionally(migration, Alteration.NEW_KEY::apply);
+        pass(500);
+        ready.result();
+        Call<?> update = inTransaction(CutOverTest::rotateC);
+        pass(500);
+        update.result();
+        db.checkInvariants();
+        Call<?> commit = submit(migration::commit);
+        pass(500);
+        commit.result();
+        assertEquals(List.of(100L, 1L), column(db.database.confirmed(), Alteration.ID).subList(0, 2));
+    }
+
+    @Test
+    void passesNewKeysBetweenRowsDuringStep() {
+        db.close();
+        files = files.kill();
+        db = TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false, Alteration.TABLE);
+        Job job = start(Alteration.NEW_KEY::apply, JobSettings.DEFAULT.withMaxRowsPerSecond(20));
+        int rotations = 0;
+        for (; !job.isEnded(); rotations++) {
+            commit(CutOverTest::rotateC);
+            db.checkInvariants();
+            pass(70);
+        }
+        assertEquals(JobPhase.DONE, job.status().phase());
+        assertEquals(1L + Math.floorMod(-rotations, 4), column(db.database.confirmed(), Alteration.ID).get(0));
+    }
+
+    @Test
+    void findsCollisionInUniqueIndexUnderNewRowKeys() {
+        commit(transaction -> insert(transaction, TestDatabase.T, 5L, 50L, 5L, 101L));
+        Job job = start(
+                schema -> List.of(Alteration.REVERSE_KEY, Alteration.HALVE_C).forEach(change -> change.apply(schema)),
+                JobSettings.DEFAULT);
+        assertEquals(ErrorCode.UNIQUE_VIOLATION, Objects.requireNonNull(job.status().failure()).code());
+        assertB(1, 2, 3, 4, 5);
+    }
+
     @Test
     void completesAfterTruncation() {
         Job job = start(Alteration.NEW_KEY::apply, PAUSED);

@@ -121,6 +121,7 @@ class JobModelTest {
         private final Random random;
         private final TestStorage storage;
         private final JobOptions options;
+        private final JobSettings settings;
         private final Ending ending;
         private final List<Alteration> changes = new ArrayList<>();
         private final List<Writer> writers = new ArrayList<>();
@@ -139,6 +140,8 @@ class JobModelTest {
             // A statement that changes 40 rows spills its write set.
             this.rowsPerWriter = random.nextInt(6) == 0 ? 40 : 4;
             this.options = JobOptions.DEFAULT.withStepRows(rowsPerWriter / 4 * (2 + random.nextInt(6)));
+            // A rate limit lets writers commit in the middle of a step.
+            this.settings = JobSettings.DEFAULT.withMaxRowsPerSecond(random.nextBoolean() ? 0 : 5L * rowsPerWriter);
             this.ending = random.nextBoolean() ? Ending.ONLINE : pick(List.of(Ending.values()));
             Set<Alteration> picked = new TreeSet<>();
             for (int i = random.nextInt(3); i >= 0; i--) {
@@ -246,7 +249,7 @@ class JobModelTest {
                     } else {
                         db.journal.acknowledge(pick(pending));
                     }
-                } else if (!ran) {
+                } else if (!ran || random.nextInt(3) == 0) {
                     db.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(20));
                 }
                 if (job != null && random.nextInt(60) == 0) {
@@ -272,7 +275,7 @@ class JobModelTest {
             Transaction transaction = begin();
             try {
                 if (ending == Ending.ONLINE || ending == Ending.CANCEL) {
-                    job = transaction.startJob("ALTER", Cancellation.never(), JobSettings.DEFAULT, ddl(changes));
+                    job = transaction.startJob("ALTER", Cancellation.never(), settings, ddl(changes));
                     transaction.rollback();
                     Objects.requireNonNull(job).await(Cancellation.never());
                 } else {
@@ -295,7 +298,7 @@ class JobModelTest {
                         ? List.of(changes)
                         : changes.stream().map(List::of).toList()) {
                     transaction.executeProvisional(
-                            "ALTER", Cancellation.never(), JobSettings.DEFAULT, status -> {}, ddl(statement));
+                            "ALTER", Cancellation.never(), settings, status -> {}, ddl(statement));
                 }
                 if (random.nextBoolean()) {
                     // Rewriting every row with its own values uses the adopted stores, and changes no model row.
