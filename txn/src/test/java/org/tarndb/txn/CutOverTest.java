@@ -347,6 +347,12 @@ class CutOverTest {
         assertEquals(JobPhase.DONE, build[0].status().phase());
     }
 
+    private void useWholeTableSteps() {
+        db.close();
+        files = files.kill();
+        db = TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false, Alteration.TABLE);
+    }
+
     /** Passes each row's value of C on to the previous row, in one statement. */
     private static void rotateC(Transaction transaction) {
         transaction.execute("UPDATE", Cancellation.never(), scope -> {
@@ -365,27 +371,19 @@ class CutOverTest {
 
     @Test
     void passesNewKeysBetweenRowsOfSpilledTransaction() {
+        useWholeTableSteps();
         commit(transaction -> LongStream.rangeClosed(5, 100).forEach(id -> insert(transaction, id, 1L)));
         Transaction migration = db.begin();
-        // With this many rows, dumps and throttled writers need time to pass.
-        Call<?> ready = provisionally(migration, Alteration.NEW_KEY::apply);
-        pass(500);
-        ready.result();
-        Call<?> update = inTransaction(CutOverTest::rotateC);
-        pass(500);
-        update.result();
+        provisionally(migration, Alteration.NEW_KEY::apply).result();
+        commit(CutOverTest::rotateC);
         db.checkInvariants();
-        Call<?> commit = submit(migration::commit);
-        pass(500);
-        commit.result();
+        submit(migration::commit).result();
         assertEquals(List.of(100L, 1L), column(db.database.confirmed(), Alteration.ID).subList(0, 2));
     }
 
     @Test
     void passesNewKeysBetweenRowsDuringStep() {
-        db.close();
-        files = files.kill();
-        db = TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false, Alteration.TABLE);
+        useWholeTableSteps();
         Job job = start(Alteration.NEW_KEY::apply, JobSettings.DEFAULT.withMaxRowsPerSecond(20));
         int rotations = 0;
         for (; !job.isEnded(); rotations++) {
