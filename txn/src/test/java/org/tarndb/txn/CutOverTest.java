@@ -350,7 +350,8 @@ class CutOverTest {
     private void useWholeTableSteps() {
         db.close();
         files = files.kill();
-        db = TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false, Alteration.TABLE);
+        db = TestDatabase.onFiles(
+                1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false, Alteration.TABLE);
     }
 
     /** Passes each row's value of C on to the previous row, in one statement. */
@@ -363,7 +364,12 @@ class CutOverTest {
             for (int i = 1; rows.next(); i++) {
                 Object[] row = table.layout().decode(rows.row());
                 row[Alteration.C] = values.get(i % values.size());
-                TestRows.update(scope.rows(), table, rows.key(), rows.row(), table.layout().encode(row));
+                TestRows.update(
+                        scope.rows(),
+                        table,
+                        rows.key(),
+                        rows.row(),
+                        table.layout().encode(row));
             }
             return 0;
         });
@@ -378,7 +384,9 @@ class CutOverTest {
         commit(CutOverTest::rotateC);
         db.checkInvariants();
         submit(migration::commit).result();
-        assertEquals(List.of(100L, 1L), column(db.database.confirmed(), Alteration.ID).subList(0, 2));
+        assertEquals(
+                List.of(100L, 1L),
+                column(db.database.confirmed(), Alteration.ID).subList(0, 2));
     }
 
     @Test
@@ -392,7 +400,9 @@ class CutOverTest {
             pass(70);
         }
         assertEquals(JobPhase.DONE, job.status().phase());
-        assertEquals(1L + Math.floorMod(-rotations, 4), column(db.database.confirmed(), Alteration.ID).get(0));
+        assertEquals(
+                1L + Math.floorMod(-rotations, 4),
+                column(db.database.confirmed(), Alteration.ID).get(0));
     }
 
     @Test
@@ -401,7 +411,9 @@ class CutOverTest {
         Job job = start(
                 schema -> List.of(Alteration.REVERSE_KEY, Alteration.HALVE_C).forEach(change -> change.apply(schema)),
                 JobSettings.DEFAULT);
-        assertEquals(ErrorCode.UNIQUE_VIOLATION, Objects.requireNonNull(job.status().failure()).code());
+        assertEquals(
+                ErrorCode.UNIQUE_VIOLATION,
+                Objects.requireNonNull(job.status().failure()).code());
         assertB(1, 2, 3, 4, 5);
     }
 
