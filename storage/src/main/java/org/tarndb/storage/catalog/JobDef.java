@@ -47,7 +47,7 @@ public record JobDef(
             @Stored(1) IndexDef index,
             @Stored(2) Kind kind,
             @Stored(3) boolean rekeyed) {
-        /** What a task derives from each row. */
+        /** The kind of entry that a task derives from each row. */
         public enum Kind {
             /** Nothing, or an error if the row violates a constraint of the target. */
             CHECK,
@@ -59,7 +59,7 @@ public record JobDef(
     }
 
     /**
-     * What the expressions of a job depend on apart from the row, so that every node and recovery gets the same result.
+     * The inputs of a job's expressions other than the row. Storing them gives every node and recovery the same result.
      *
      * @param objects the definitions of the types and sequences that the expressions can use
      */

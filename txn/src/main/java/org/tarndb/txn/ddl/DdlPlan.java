@@ -7,7 +7,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.txn.lock.LockMode;
 
 /**
- * What a DDL statement would do.
+ * The locks and the work of a DDL statement that has not run.
  *
  * @param locks the strongest lock on each table, view, sequence and type, by object ID
  * @param work the passes over all rows that the blocking form makes, in order

@@ -11,7 +11,7 @@ import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.txn.lock.LockMode;
 
 /**
- * What a transaction's DDL has postponed until the cut-over. Until then, the transaction's catalog is ahead of the rows
+ * The locks and rewrites that DDL has left to the cut-over. Until then, the transaction's catalog is ahead of the rows
  * of these tables, so it must neither read nor write them. Immutable.
  *
  * @param locks the locks that exclude writers, by object ID
