@@ -119,7 +119,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
                 table.layout(), anyRow, contextOf(environment, new FillServices(env, sequences, nextValue)));
     }
 
-    /** What the functions of {@link Input#LEADER} need instead of a session. */
+    /** The services that replace a session for the functions of {@link Input#LEADER}. */
     private record FillServices(Env env, Map<String, SequenceDef> sequences, ToLongFunction<SequenceDef> counters)
             implements SessionServices {
         @Override

@@ -93,7 +93,7 @@ class FaultToleranceTest {
         cluster.start();
         LocalCluster.Condition progress = nemesis.clients().progress();
         Bank.awaitBuilds(cluster);
-        migrations.await();
+        migrations.await(fault == Fault.FULL_DISK || fault == Fault.DAMAGE);
         cluster.await("commits after the repair", progress);
         nemesis.clients().whilePaused(() -> {
             lists.resolveOutcomes(cluster);

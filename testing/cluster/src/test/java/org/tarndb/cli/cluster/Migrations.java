@@ -88,10 +88,14 @@ final class Migrations {
         }
     }
 
-    /** Waits until no node has a job, and checks that each acknowledged change has taken effect. */
-    void await() throws Exception {
+    /**
+     * Waits until no node has a job, and checks that each acknowledged change has taken effect.
+     *
+     * @param mayFail whether the fault entitles the leader to fail a job, as a full disk does
+     */
+    void await(boolean mayFail) throws Exception {
         for (String table : ListAppend.TABLES) {
-            boolean certain = acknowledged.get(table).get(2, TimeUnit.MINUTES);
+            boolean certain = acknowledged.get(table).get(2, TimeUnit.MINUTES) && !mayFail;
             for (LocalNode node : cluster.nodes()) {
                 cluster.await(
                         "the jobs of " + table + " on node " + node,
