@@ -349,7 +349,7 @@ final class JobWorker implements Runnable {
         return outcome;
     }
 
-    /** Waits while the index has so many layers that those of another step could make the throttle delay writers. */
+    /** Waits for compaction to merge the index's layers, because too many layers stall writers. */
     private void awaitCompaction(IndexDef index, Checkpointer checkpointer) {
         while (checkpointer.lastError() == null) {
             BuildState state = BuildState.find(pipeline.confirmed(), index);
