@@ -22,6 +22,7 @@ import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobSettings;
 
 /** Tests truncation, lock escalation and spilled write sets, with thresholds of a few dozen rows. */
 class BulkTransactionsTest {
@@ -115,6 +116,30 @@ class BulkTransactionsTest {
         db.checkInvariants();
         db.checkNoLeaks();
         assertFalse(files.allFiles().toString().contains(".sort"), "temporary files remain");
+    }
+
+    /** Both transactions write their key before the job starts, so neither has locked it. */
+    @Test
+    void spilledCommitFindsConcurrentDuplicateInTaskOfJob() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            reopen(new SimulatedFileSystem(), seed);
+            Transaction large = db.begin();
+            Transaction small = db.begin();
+            run(() -> insert(large, 0, 400));
+            run(() -> db.insert(small, 1000, 7L));
+            run(() -> commit(ddl -> ddl.startJob("ALTER", Cancellation.never(), JobSettings.DEFAULT, scope -> {
+                scope.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true));
+                return 0;
+            })));
+            Call<?> first = submit(large::commit);
+            Call<?> second = finish(small::commit);
+            boolean smallWins = db.rows().containsKey(1000L);
+            (smallWins ? second : first).result();
+            assertEquals(
+                    ErrorCode.UNIQUE_VIOLATION,
+                    (smallWins ? first : second).failure(TarnException.class).code());
+            assertTrue(db.indexExists("I"));
+        }
     }
 
     @Test

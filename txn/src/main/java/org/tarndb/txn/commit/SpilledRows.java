@@ -198,7 +198,7 @@ final class SpilledRows {
      * between the two writes. Returns false if there are too many rows.
      */
     private boolean checkConcurrentRows(TableDef table, SortedStore rows, TableVersion after, boolean bounded) {
-        if (rows != checkedRows && table.indexes().stream().anyMatch(IndexDef::unique)) {
+        if (rows != checkedRows && table.storedIndexes().stream().anyMatch(IndexDef::unique)) {
             if (bounded && !rows.isNear(checkedRows)) {
                 return false;
             }
