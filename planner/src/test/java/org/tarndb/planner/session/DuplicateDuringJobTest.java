@@ -40,6 +40,7 @@ class DuplicateDuringJobTest {
             i | CREATE UNIQUE INDEX i ON t (v) WHERE s <> 'x'                    | 400, 'x'   | 400, 'y'
             t | ALTER TABLE t ALTER v TYPE numeric, ADD UNIQUE (v), ADD UNIQUE (s) | 0, 'x'   | -1, 's400'
             t | ALTER TABLE t ALTER s TYPE text USING upper(s), ADD UNIQUE (s)   | 0, 'x'     | -1, 'S400'
+            t | ALTER TABLE t ADD n serial, ADD UNIQUE (v), ADD UNIQUE (n)       | 0, 'x'     | 400, 'x'
             t | ALTER TABLE t DROP CONSTRAINT t_pkey, ADD PRIMARY KEY (s)        | 0, 'x'     | -1, 's400'
             """)
     void rejectsWrite(String job, String statement, String accepted, String duplicate) {
@@ -50,6 +51,7 @@ class DuplicateDuringJobTest {
         scheduler.runUntilIdle();
 
         client.run("INSERT INTO t VALUES (1000, " + accepted + "), (1001, 1001, 'new')");
+        client.run("UPDATE t SET s = s WHERE id = 450");
         for (String values : List.of(duplicate, "1001, 'new'")) {
             String insert = "INSERT INTO t VALUES (2000, " + values + ")";
             assertEquals(

@@ -173,6 +173,16 @@ public sealed class IndexEntries permits TaskEntries {
         }
     }
 
+    /** Returns whether keys depend on the {@linkplain RowConversion#fill fills} of a job. */
+    public boolean usesFills() {
+        return false;
+    }
+
+    /** Returns the key like {@link #keyIfComputable}, but also for a row that only lacks fills that it does not use. */
+    public byte @Nullable [] expectedKey(byte[] row) {
+        return keyIfComputable(row);
+    }
+
     /** Returns whether the error is a data exception (SQLSTATE class 22) that an index expression can raise. */
     public boolean isEvaluationError(TarnException e) {
         return isComputed && e.code().sqlState().startsWith("22");

@@ -75,13 +75,13 @@ public final class RowConversion {
          */
         public UnaryOperator<byte[]> converter(
                 @Nullable Function<byte[], @Nullable Object> value, @Nullable SqlType valueType) {
-            BinaryOperator<byte[]> converter = converterFrom(value, valueType);
+            BinaryOperator<byte[]> converter = converterFrom(value, valueType, true);
             return row -> converter.apply(row, row);
         }
 
         /** Returns a function of the row to convert and of the argument of {@code value}. */
         private BinaryOperator<byte[]> converterFrom(
-                @Nullable Function<byte[], @Nullable Object> value, @Nullable SqlType valueType) {
+                @Nullable Function<byte[], @Nullable Object> value, @Nullable SqlType valueType, boolean checksNulls) {
             ZoneId zone = environment.zone();
             ColumnDef column = ordinal == NO_COLUMN ? null : after.columns().get(ordinal);
             String label = column == null ? "" : after.name() + "." + column.name();
@@ -95,7 +95,7 @@ public final class RowConversion {
                             label,
                             zone);
                 }
-                for (int i = 0; i < values.length; i++) {
+                for (int i = 0; checksNulls && i < values.length; i++) {
                     if (values[i] == null && !after.columns().get(i).nullable()) {
                         throw nullValueError(after, i);
                     }
@@ -104,28 +104,36 @@ public final class RowConversion {
             };
         }
 
-        /** Returns a function of the row before this step and of the stored row, which {@code stored} can read. */
-        private BinaryOperator<byte[]> compile(RowLayout stored) {
+        /**
+         * Returns a function of the row before this step and of the stored row.
+         *
+         * @param stored the layout of the stored row, or null to leave filled columns null
+         */
+        private BinaryOperator<byte[]> compile(@Nullable RowLayout stored) {
             if (isFill()) {
                 RowLayout valueLayout = valueLayout();
                 return converterFrom(
                         original -> {
+                            if (stored == null) {
+                                return null;
+                            }
                             byte[] value = stored.fill(original, fillId);
                             if (value == null) {
                                 throw nullValueError(after, ordinal);
                             }
                             return valueLayout.get(value, 0);
                         },
-                        valueLayout.type(0));
+                        valueLayout.type(0),
+                        stored != null);
             }
             RowExpression value = using == null
                     ? null
                     : ComputedKey.compiler()
                             .compile(before, using, after.columns().get(ordinal), environment);
-            UnaryOperator<byte[]> converter = value == null
-                    ? converter(null, null)
-                    : converter(row -> value.evaluate(before.layout(), row), value.type());
-            return (row, original) -> converter.apply(row);
+            BinaryOperator<byte[]> converter = value == null
+                    ? converterFrom(null, null, stored != null)
+                    : converterFrom(row -> value.evaluate(before.layout(), row), value.type(), stored != null);
+            return (row, original) -> converter.apply(row, row);
         }
 
         private RowLayout valueLayout() {
@@ -158,7 +166,11 @@ public final class RowConversion {
 
     private record Fill(long id, RowLayout layout, RowExpressionCompiler.VolatileDefault value) {}
 
-    private record Compiled(List<BinaryOperator<byte[]>> steps, List<Fill> fills, List<RowExpression> checks) {}
+    private record Compiled(
+            List<BinaryOperator<byte[]>> steps,
+            List<BinaryOperator<byte[]>> stepsWithoutFills,
+            List<Fill> fills,
+            List<RowExpression> checks) {}
 
     @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
     private record Converted(byte[] row, byte[] result) {}
@@ -214,6 +226,7 @@ public final class RowConversion {
             }
             result = new Compiled(
                     steps.stream().map(step -> step.compile(storedLayout())).toList(),
+                    hasFills ? steps.stream().map(step -> step.compile(null)).toList() : List.of(),
                     steps.stream().filter(Step::isFill).map(Step::compileFill).toList(),
                     conditions);
             compiled = result;
@@ -278,6 +291,22 @@ public final class RowConversion {
         older = first;
         newest = new Converted(row, result);
         return result;
+    }
+
+    /** Converts a row that may lack its fills. Only the columns that cannot depend on one are correct. */
+    byte[] convertWithoutFills(byte[] row) {
+        byte[] result = row;
+        for (BinaryOperator<byte[]> step : compiled().stepsWithoutFills) {
+            result = step.apply(result, row);
+        }
+        return result;
+    }
+
+    /** Returns whether a column of the target is filled, or is computed after a fill. */
+    boolean mayDependOnFill(int ordinal) {
+        return steps.stream()
+                .dropWhile(step -> !step.isFill())
+                .anyMatch(step -> step.using != null && step.rewrites(target.columnNumber(ordinal)));
     }
 
     /** Checks a converted row against the target's NOT NULL and CHECK constraints. */

@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.JobDef.Task.Kind;
 import org.tarndb.storage.codec.KeyCodec;
@@ -17,6 +18,7 @@ final class TaskEntries extends IndexEntries {
     private final RowConversion conversion;
     private final Kind kind;
     private final boolean rekeyed;
+    private volatile @Nullable Boolean usesFills;
 
     TaskEntries(TableDef source, RowConversion conversion, JobDef.Task task) {
         super(conversion.target(), task.index());
@@ -87,6 +89,36 @@ final class TaskEntries extends IndexEntries {
         byte[] key = kind == Kind.INDEX ? super.key(converted) : kind == Kind.COPY ? NO_KEY : null;
         TableDef target = conversion.target();
         return key != null && rekeyed ? join(key, target.keyCodec().keyOf(target.layout(), converted)) : key;
+    }
+
+    @Override
+    public boolean usesFills() {
+        Boolean uses = usesFills;
+        if (uses == null) {
+            uses = conversion.hasFills()
+                    && (kind != Kind.INDEX
+                            || rekeyed
+                            || IntStream.range(0, conversion.target().columns().size())
+                                    .anyMatch(ordinal -> conversion.mayDependOnFill(ordinal)
+                                            && (super.usesColumn(ordinal) || super.usesInExpression(ordinal))));
+            usesFills = uses;
+        }
+        return uses;
+    }
+
+    @Override
+    public byte @Nullable [] expectedKey(byte[] row) {
+        if (!conversion.hasFills() || usesFills()) {
+            return keyIfComputable(row);
+        }
+        try {
+            return super.key(conversion.convertWithoutFills(row));
+        } catch (TarnException e) {
+            if (!isEvaluationError(e)) {
+                throw e;
+            }
+            return null;
+        }
     }
 
     @Override

@@ -236,7 +236,7 @@ final class ChangesPreparation implements Preparation {
     }
 
     private static byte @Nullable [] keyOf(IndexEntries index, byte @Nullable [] row) {
-        return row == null || row == WriteSet.DELETED ? null : index.keyIfComputable(row);
+        return row == null || row == WriteSet.DELETED ? null : index.expectedKey(row);
     }
 
     @Override

@@ -89,7 +89,7 @@ public final class KeyHints implements AutoCloseable {
             bytes += row.key().length + ARRAY_OVERHEAD_BYTES;
             int count = 0;
             for (int i = 0; hasRow && rowsLeft > 0 && i < rangeRows; i++, rowsLeft--) {
-                byte[] key = index.keyIfComputable(row.value());
+                byte[] key = index.expectedKey(row.value());
                 if (key != null && index.mustBeUnique(key)) {
                     hashes[count++] = hash(key);
                 }
@@ -130,7 +130,7 @@ public final class KeyHints implements AutoCloseable {
             int range = found & RANGE_MASK;
             Cursor<byte[]> row = rows.cursor(new KeyRange(starts.get(range + 1), false, starts.get(range), true), true);
             for (int count = 0; count < MAX_RANGE_GROWTH * rangeRows && row.next(); count++) {
-                if (Arrays.equals(index.keyIfComputable(row.value()), key) && !ignored.test(row.key())) {
+                if (Arrays.equals(index.expectedKey(row.value()), key) && !ignored.test(row.key())) {
                     return row.key();
                 }
             }

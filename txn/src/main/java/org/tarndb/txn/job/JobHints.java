@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.index.KeyHints;
@@ -35,6 +36,9 @@ final class JobHints implements AutoCloseable {
                 BuildState state = BuildState.find(pipeline.tip(), index);
                 if (state == null || state.index().isComplete() || state.isActive() || !pipeline.isLeader()) {
                     continue;
+                }
+                if (state.entries().usesFills() && state.table().jobs().stream().anyMatch(JobDef::filling)) {
+                    continue; // Its keys do not exist yet.
                 }
                 KeyHints table = hints.computeIfAbsent(
                         index.id(),

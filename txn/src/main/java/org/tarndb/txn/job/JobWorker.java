@@ -144,6 +144,8 @@ final class JobWorker implements Runnable {
         startTask(build.indexesIn(pipeline.confirmed()).size()
                 + job.foreignKeyIds().size()
                 + 1);
+        build.pacer().awaitResume();
+        hints.collect(build.indexesIn(pipeline.confirmed()));
         build.pacer().limitScan(SAVE_NANOS);
         if (new Filler(context.transactions(), job, build.pacer()).run()) {
             CatalogCommit.prepareIf(pipeline, tip -> {
