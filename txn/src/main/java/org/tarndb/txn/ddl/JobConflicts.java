@@ -1,8 +1,12 @@
 package org.tarndb.txn.ddl;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -27,24 +31,52 @@ public final class JobConflicts {
         for (TableDef table : after.tablesWithJobs()) {
             if (before.table(table.id()) != table
                     || hasNewDependent(before, after, ObjectAddress.of(table))
-                    || table.jobs().stream().anyMatch(job -> affects(before, after, job.completion()))) {
+                    || table.jobs().stream().anyMatch(job -> affects(before, after, job))) {
                 throw conflict(table);
             }
         }
     }
 
-    private static boolean hasNewDependent(Catalog before, Catalog after, ObjectAddress table) {
-        return Stream.concat(Stream.of(table), after.partsOf(table).stream())
+    private static boolean hasNewDependent(Catalog before, Catalog after, ObjectAddress object) {
+        return Stream.concat(Stream.of(object), after.partsOf(object).stream())
                 .flatMap(part -> after.dependentsOf(part).stream())
                 .anyMatch(edge -> edge.dependent().id() != 0 // A publication follows any change.
                         && !before.dependentsOf(edge.referenced()).contains(edge));
     }
 
-    private static boolean affects(Catalog before, Catalog after, JobDef.@Nullable Completion completion) {
+    private static boolean affects(Catalog before, Catalog after, JobDef job) {
+        JobDef.Completion completion = job.completion();
         return completion != null
                 && (completion.names().stream().anyMatch(name -> after.isNameInUse(name) && !before.isNameInUse(name))
                         || Stream.concat(completion.lockedIds().stream(), completion.usedIds().stream())
-                                .anyMatch(id -> !isCompatible(before.object(id), after.object(id))));
+                                .anyMatch(id -> !isCompatible(before.object(id), after.object(id)))
+                        || completion.lockedIds().stream()
+                                .map(after::object)
+                                // The cut-over may drop a view or a sequence.
+                                .filter(object -> object != null && !(object instanceof TableDef))
+                                .anyMatch(object -> hasNewDependent(before, after, ObjectAddress.of(object)))
+                        || affectsAccess(before.access(), after.access(), job.target(), completion));
+    }
+
+    /** Returns whether the owners and privileges that a cut-over assigns, as to a new sequence, become outdated. */
+    private static boolean affectsAccess(
+            AccessControl before, AccessControl after, TableDef table, JobDef.Completion completion) {
+        if (before == after) {
+            return false;
+        }
+        Map<ObjectAddress, Acl> assigned = new HashMap<>();
+        for (CatalogChange change : CatalogChange.decode(completion.changes())) {
+            if (change instanceof CatalogChange.SetAcl set) {
+                assigned.put(set.address(), set.acl());
+            }
+        }
+        ObjectAddress address = ObjectAddress.of(table);
+        return before.acl(address).owner() != after.acl(address).owner()
+                || assigned.keySet().stream()
+                        .anyMatch(object -> !before.acl(object).equals(after.acl(object)))
+                || assigned.values().stream()
+                        .flatMap(acl -> acl.users().stream())
+                        .anyMatch(id -> before.user(id) != null && after.user(id) == null);
     }
 
     /** Returns whether an object is unchanged, apart from new indexes of a table. */

@@ -179,6 +179,10 @@ public final class ConstraintEditor {
                 if (!key.isValidated()) {
                     recordScan(table, DdlPlan.Work.Kind.FOREIGN_KEY, name);
                     statement.lock(LockKey.table(key.referencedTableId()), LockMode.ROW_SHARE);
+                    if (transaction.deferred().covers(key.referencedTableId())) {
+                        // Only a job can read that table before the cut-over, and a job needs a deferred lock.
+                        statement.lock(LockKey.table(table.id()), LockMode.SHARE_ROW_EXCLUSIVE);
+                    }
                     scanTip(tip -> addAndValidate(table, key.withState(ForeignKeyState.ACTIVE)));
                 }
                 return;

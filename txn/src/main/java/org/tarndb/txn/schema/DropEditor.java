@@ -68,8 +68,8 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
             schema.lock(object);
             statement.lock(CatalogLocks.ofName(object.name()), LockMode.EXCLUSIVE);
         } else if (object != null && address.kind() == ObjectKind.INDEX) {
+            statement.lockDependents(object.id(), LockMode.SHARE);
             statement.lock(LockKey.table(object.id()), LockMode.ROW_EXCLUSIVE);
-            statement.lock(CatalogLocks.ofDependents(object.id()), LockMode.SHARE);
             String name = statement.catalog().nameOf(address);
             if (name != null) {
                 statement.lock(CatalogLocks.ofName(new ObjectName(object.name().schema(), name)), LockMode.EXCLUSIVE);

@@ -294,24 +294,23 @@ final class JobPlanner {
             return; // The cut-over looks up a constant.
         }
         foreignKeyIds.add(key.id());
-        if (committed.foreignKey(key.id()) != null) {
-            return; // Writers already enforce it as NOT VALID.
-        }
+        boolean enforced = committed.foreignKey(key.id()) != null; // It is NOT VALID.
         TableDef parent = Objects.requireNonNull(statement.catalog().table(key.referencedTableId()));
         TableDef committedParent = statement.tip().catalog().table(parent.id());
         List<Integer> columns = committedColumns(target, key.columns());
         if (columns == null
                 || committedParent == null
-                || !statement.transaction().deferred().covers(parent.id())
+                || statement.changes().writeSet().contains(parent.id())
+                || !(enforced || statement.transaction().deferred().covers(parent.id()))
                 || (!key.referencesPrimaryKey() && committedParent.index(key.referencedIndexId()) == null)
                 || !committedParent
                         .referencedColumns(key)
                         .equals(committedColumns(parent, parent.referencedColumns(key)))) {
             recorder.requireBlocking(
                     "Foreign key \"" + key.name() + "\" uses values or a key that the transaction has changed.");
-            return;
+        } else if (!enforced) {
+            addTemporaryKey(key, columns);
         }
-        addTemporaryKey(key, columns);
     }
 
     /** Makes writers enforce a key during the job. It has no actions, because the job may still fail. */

@@ -138,6 +138,8 @@ public final class OnlineChanges {
             try (Cancellation.Registration registration = stop.follow(statement.cancellation())) {
                 job.awaitReady(stop, listener);
             }
+            // The client may stay idle for long after an abort, while the job keeps rejecting writers.
+            transaction.abortSignal().onCancel(() -> job.cancel("its transaction was aborted"));
             transaction.advanceReadVersion(statement.tip());
         }
         checkConstantKeys(statement);

@@ -295,10 +295,10 @@ public final class SchemaEditor {
      *     affect writers, such as a comment
      */
     public void lock(SchemaObject object, LockMode mode) {
-        statement.lock(LockKey.table(object.id()), mode);
         if (mode == LockMode.ACCESS_SHARE) {
-            statement.lock(CatalogLocks.ofDependents(object.id()), LockMode.SHARE);
+            statement.lockDependents(object.id(), LockMode.SHARE);
         }
+        statement.lock(LockKey.table(object.id()), mode);
         if (object instanceof TableDef table) {
             statement.requireUnaltered(table);
             if (mode == LockMode.ACCESS_EXCLUSIVE && !statement.defers(table.id())) {

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.ddl.BlockingRequiredException;
-import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
@@ -53,7 +52,7 @@ public final class DdlRecorder {
         }
         statement.requireUnusedByOuter(id);
         statement.lock(key, LockMode.SHARE_UPDATE_EXCLUSIVE);
-        statement.lock(CatalogLocks.ofDependents(id), LockMode.EXCLUSIVE);
+        statement.lockDependents(id, LockMode.EXCLUSIVE);
         transaction.setDeferred(transaction.deferred().withLock(id, mode));
         return true;
     }

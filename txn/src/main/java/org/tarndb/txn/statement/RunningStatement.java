@@ -27,6 +27,7 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -350,6 +351,20 @@ public final class RunningStatement {
         lock(row, mode);
         transaction.releaseStatementLocks();
         throw StatementRestart.AFTER_WAIT;
+    }
+
+    /**
+     * Locks the {@linkplain CatalogLocks#ofDependents dependents} of an object. The holder may still need the object
+     * itself, as for its cut-over, so a statement that has to wait releases its locks first and then restarts.
+     */
+    public void lockDependents(long objectId, LockMode mode) {
+        LockKey key = CatalogLocks.ofDependents(objectId);
+        if (canRestartCheaply() && !lock(key, mode, LockWait.SKIP_LOCKED)) {
+            transaction.releaseStatementLocks();
+            lock(key, mode);
+            throw StatementRestart.AFTER_WAIT;
+        }
+        lock(key, mode);
     }
 
     /** Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED. */
