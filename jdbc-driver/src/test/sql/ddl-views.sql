@@ -229,3 +229,29 @@ SELECT * FROM vv3;
 SELECT * FROM vv4;
 --> 3|3|6|2021|3|a\b
 --> 4|4|10|2021|4|a\b
+
+-- A whole row depends on no column, but a selected field does.
+CREATE TABLE doc (a int, b int, c int, d int);
+INSERT INTO doc VALUES (1, 2, 3, 4);
+--> COUNT 1
+CREATE VIEW doc_json AS SELECT to_jsonb(doc) AS j, (doc).a FROM doc;
+CREATE VIEW doc_text AS SELECT x::text AS t FROM doc x (p, q, r);
+CREATE VIEW doc_field AS SELECT (r).c FROM (SELECT doc AS r FROM doc) s;
+ALTER TABLE doc DROP c;
+--> ERROR 2BP01
+DROP VIEW doc_field;
+ALTER TABLE doc DROP a;
+--> ERROR 2BP01
+ALTER TABLE doc DROP b CASCADE;
+ALTER TABLE doc ALTER d TYPE text;
+SELECT j::text, a, t FROM doc_json, doc_text;
+--> {"a": 1, "c": 3, "d": "4"}|1|(1,3,4)
+
+-- A regtype literal for an array follows its element type.
+CREATE TYPE shade AS ENUM ('dark');
+CREATE VIEW shades AS SELECT 'shade[]'::regtype::text AS t, 'public'::regnamespace::text AS s;
+ALTER TYPE shade RENAME TO tint;
+TABLE shades;
+--> tint[]|public
+DROP TYPE tint;
+--> ERROR 2BP01

@@ -267,3 +267,22 @@ DROP DOMAIN code;
 DROP DOMAIN IF EXISTS missing, code CASCADE;
 SELECT count(*) FROM pg_type WHERE typname IN ('code', 'good', 'ticket');
 --> 0
+
+-- A domain's default can name the domain and its users.
+CREATE DOMAIN lower_level AS int;
+CREATE DOMAIN upper_level AS lower_level;
+ALTER DOMAIN lower_level SET DEFAULT 1::upper_level;
+CREATE TABLE levelled (id int, l lower_level);
+INSERT INTO levelled (id) VALUES (1) RETURNING l;
+--> 1
+SELECT data_type, udt_name FROM information_schema.domains WHERE domain_name LIKE '%\_level';
+--> USER-DEFINED|lower_level
+--> integer|int4
+
+-- A generated column can use a domain whose check is not immutable.
+CREATE DOMAIN past AS date CHECK (value <= current_date);
+CREATE TABLE seen (a date, g date GENERATED ALWAYS AS (a::past) STORED);
+INSERT INTO seen VALUES ('2001-01-01') RETURNING g::text;
+--> 2001-01-01
+INSERT INTO seen VALUES ('9001-01-01');
+--> ERROR 23514

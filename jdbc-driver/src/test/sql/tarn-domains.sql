@@ -8,3 +8,26 @@ CREATE INDEX ON t ((i::d));
 --> ERROR 0A000
 CREATE INDEX ON t (i) WHERE v > 0::d;
 --> ERROR 0A000
+
+-- A permanent object cannot use a temporary type.
+CREATE DOMAIN pg_temp.brief AS int;
+CREATE TEMPORARY TABLE brief_rows (a brief);
+CREATE TABLE lasting (a brief);
+--> ERROR 0A000
+CREATE TABLE lasting AS TABLE brief_rows;
+--> ERROR 0A000
+CREATE DOMAIN lasting AS brief;
+--> ERROR 0A000
+CREATE TABLE lasting (a int PRIMARY KEY);
+ALTER TABLE lasting ALTER a TYPE brief;
+--> ERROR 0A000
+
+-- Stored SQL cannot follow the rename of an index or schema.
+CREATE SCHEMA movable;
+CREATE VIEW names AS SELECT 'lasting_pkey'::regclass::text;
+--> ERROR 0A000
+CREATE VIEW names AS SELECT 'movable'::regnamespace::text;
+--> ERROR 0A000
+CREATE VIEW names AS SELECT 'lasting_pkey'::text::regclass::text AS i, 'movable'::text::regnamespace::text AS s, 'pg_class'::regclass::text AS c;
+TABLE names;
+--> lasting_pkey|movable|pg_class

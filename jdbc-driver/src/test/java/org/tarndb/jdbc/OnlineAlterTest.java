@@ -129,13 +129,18 @@ class OnlineAlterTest {
         for (Map.Entry<String, String> target : targets.entrySet()) {
             String name = "copy" + count++;
             try (Connection other = connect("other", engine)) {
-                column(other, "RESTORE FROM " + repository + " TO '" + directory.resolve(name) + "' WITH (" + target.getKey() + ")");
+                column(
+                        other,
+                        "RESTORE FROM " + repository + " TO '" + directory.resolve(name) + "' WITH (" + target.getKey()
+                                + ")");
             }
             try (Connection copy = connect(name, engine)) {
                 if (target.getKey().contains("csn")) {
                     speedUp(copy);
                 } else {
-                    assertEquals(lastValues, column(copy, "SELECT t::text FROM t ORDER BY n").toString());
+                    assertEquals(
+                            lastValues,
+                            column(copy, "SELECT t::text FROM t ORDER BY n").toString());
                 }
                 awaitJobs(copy);
                 assertEquals(target.getValue(), summary(copy), target.getKey());
@@ -169,7 +174,8 @@ class OnlineAlterTest {
             }
             try (Connection db = connect("db", engine)) {
                 awaitJobs(db);
-                assertEquals(List.of(), column(db, "SELECT error FROM information_schema.tarn_jobs WHERE phase = 'FAILED'"));
+                assertEquals(
+                        List.of(), column(db, "SELECT error FROM information_schema.tarn_jobs WHERE phase = 'FAILED'"));
                 long last = Long.parseLong(value(db, "SELECT max(id) FROM t"));
                 assertTrue(last >= acknowledged, last + " rows");
                 assertEquals(last + " " + (last - ROWS), value(db, "SELECT count(*) || ' ' || sum(v) FROM t"));
@@ -196,8 +202,12 @@ class OnlineAlterTest {
             new Thread(() -> {
                         try {
                             while (true) {
-                                run(migration, "ALTER TABLE t " + ACTIONS.get(random.nextInt(ACTIONS.size()))
-                                        + (random.nextInt(4) > 0 ? " ONLINE WITH (max_rows_per_second = 5000)" : ""));
+                                run(
+                                        migration,
+                                        "ALTER TABLE t " + ACTIONS.get(random.nextInt(ACTIONS.size()))
+                                                + (random.nextInt(4) > 0
+                                                        ? " ONLINE WITH (max_rows_per_second = 5000)"
+                                                        : ""));
                             }
                         } catch (SQLException e) {
                             System.out.println(e);
@@ -205,8 +215,10 @@ class OnlineAlterTest {
                     })
                     .start();
             for (long id = Long.parseLong(value(writer, "SELECT max(id) FROM t")) + 1; ; id++) {
-                run(writer, "BEGIN; INSERT INTO t (id, v) VALUES (" + id + ", 0); UPDATE t SET v = v + 1 WHERE id = "
-                        + (1 + id * 37 % ROWS) + "; COMMIT");
+                run(
+                        writer,
+                        "BEGIN; INSERT INTO t (id, v) VALUES (" + id + ", 0); UPDATE t SET v = v + 1 WHERE id = "
+                                + (1 + id * 37 % ROWS) + "; COMMIT");
                 System.out.println(id);
             }
         }

@@ -58,6 +58,9 @@ class RandomDdlTest {
             CREATE INDEX $n ON $t ($c)
             CREATE UNIQUE INDEX $n ON $t ($c) INCLUDE ($c)
             CREATE INDEX $n ON $t (($c IS NULL)) WHERE $c IS NOT NULL
+            CREATE DOMAIN $s.$n AS int CHECK (VALUE IS NULL OR '1'::$d IS NULL OR currval('$q') > 0)
+            CREATE VIEW $s.$n AS SELECT to_jsonb(a) AS $n FROM $r a
+            ALTER TABLE $t ADD $n $d[]
             ALTER TABLE $t ADD $n $y
             ALTER TABLE $t ADD $n $e DEFAULT 'x'
             ALTER TABLE $t ADD $n int DEFAULT nextval('$q')

@@ -149,7 +149,7 @@ public final class ExpressionBinder {
             throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "cannot select a field from type " + row.type());
         }
         QualifiedName relation = relationOf(node.operand(), row);
-        List<OutputColumn> fields = relation == null ? OutputColumn.fieldsOf(row) : expand(relation, node);
+        List<OutputColumn> fields = relation == null ? OutputColumn.fieldsOf(row) : columnsOf(relation, node);
         if (node.field() != null) {
             OutputColumn field = RowScope.find(fields, node.field());
             if (field == null) {
@@ -159,7 +159,7 @@ public final class ExpressionBinder {
         }
         if (relation != null) {
             context.references().addColumns(node, relation, fields);
-        } else if (node.field() == null) {
+        } else {
             context.references().addFields(node, fields);
         }
         return fields;
@@ -171,7 +171,7 @@ public final class ExpressionBinder {
                 ? column.name()
                 : node instanceof WholeRow all ? all.table() : null;
         // The only column of a table function stands for the whole item.
-        return name == null || expand(name, node).get(0).expr().type().equals(row.type()) ? null : name;
+        return name == null || columnsOf(name, node).get(0).expr().type().equals(row.type()) ? null : name;
     }
 
     /** Binds a value with its label and domain. See {@link #bindAssigned} if it has a target. */
@@ -185,13 +185,18 @@ public final class ExpressionBinder {
     }
 
     List<OutputColumn> expand(@Nullable QualifiedName relation, Node node) {
+        List<OutputColumn> columns = columnsOf(relation, node);
+        columns.forEach(column -> context.references().add(column.column()));
+        return columns;
+    }
+
+    private List<OutputColumn> columnsOf(@Nullable QualifiedName relation, Node node) {
         List<OutputColumn> columns = scope.columns(relation);
         if (columns == null) {
             throw relation == null
                     ? errorAt(node, ErrorCode.SYNTAX_ERROR, "SELECT * with no tables specified is not valid")
                     : missingTable(relation);
         }
-        columns.forEach(column -> context.references().add(column.column()));
         return columns;
     }
 
@@ -211,7 +216,7 @@ public final class ExpressionBinder {
     }
 
     Expr wholeRow(QualifiedName relation) {
-        expand(relation, relation);
+        context.references().addWholeRow(columnsOf(relation, relation));
         return Objects.requireNonNull(scope.wholeRow(relation));
     }
 

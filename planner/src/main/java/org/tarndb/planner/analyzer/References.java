@@ -30,10 +30,25 @@ public final class References {
     private final Set<TableDef> groupedByKey = new LinkedHashSet<>();
     private final Map<ObjectName, Set<String>> relations = new LinkedHashMap<>();
     private final Map<NamedTable, ObjectName> tables = new IdentityHashMap<>(2);
+    private final List<OutputColumn> wholeRowColumns = new ArrayList<>(0);
+    private boolean selectsFields;
 
-    /** Returns the names of the used columns of each table or view. */
+    /**
+     * Returns the names of the used columns of each table or view. As in PostgreSQL, a whole row uses none, unless a
+     * field is selected from a row value whose origin is unknown.
+     */
     public Map<ObjectName, Set<String>> relations() {
+        if (selectsFields) {
+            wholeRowColumns.forEach(column -> add(column.column()));
+        }
         return relations;
+    }
+
+    /** Returns whether the statement reads any column of a table or view, even as part of a whole row. */
+    public boolean readsColumnsOf(ObjectName relation) {
+        return !relations.getOrDefault(relation, Set.of()).isEmpty()
+                || wholeRowColumns.stream()
+                        .anyMatch(column -> relation.equals(column.column().table()));
     }
 
     /** Returns the table or view that each FROM item names, by identity of the item. */
@@ -52,6 +67,7 @@ public final class References {
 
     /** Records the columns of a FROM item that a {@code *} or a field selection stands for. */
     void addColumns(Expression node, QualifiedName relation, List<OutputColumn> columns) {
+        columns.forEach(column -> add(column.column()));
         expansions.put(
                 node,
                 columns.stream()
@@ -61,8 +77,16 @@ public final class References {
                         .toList());
     }
 
-    /** Records the fields that {@code (row).*} stands for. */
+    void addWholeRow(List<OutputColumn> columns) {
+        wholeRowColumns.addAll(columns);
+    }
+
+    /** Records the fields that {@code (row).field} or {@code (row).*} stands for. */
     void addFields(FieldSelection node, List<OutputColumn> fields) {
+        selectsFields = true;
+        if (node.field() != null) {
+            return;
+        }
         expansions.put(
                 node,
                 fields.stream()

@@ -4,7 +4,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 
@@ -37,7 +36,7 @@ public record RequiredPrivileges(List<Requirement> requirements) {
     public List<SchemaObject> relationsIn(Catalog catalog) {
         return requirements.stream()
                 .map(Requirement::object)
-                .filter(object -> object.kind() == ObjectKind.TABLE || object.kind() == ObjectKind.VIEW)
+                .filter(object -> object.kind().hasRows())
                 .filter(object -> catalog.object(object.id()) == object)
                 .toList();
     }

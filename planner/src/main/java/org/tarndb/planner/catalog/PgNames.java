@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -140,7 +141,12 @@ public record PgNames(PgObjects objects, SearchPath path) {
                     kind + " column", schema, quote(object.name().name()), qualified(object.name()) + "." + name
                 };
             case CONSTRAINT ->
-                new @Nullable Object[] {kind + " constraint", schema, null, name + " on " + qualified(object.name())};
+                new @Nullable Object[] {
+                    (object instanceof DomainDef ? "domain" : kind) + " constraint",
+                    schema,
+                    null,
+                    name + " on " + qualified(object.name())
+                };
             case DEFAULT ->
                 new @Nullable Object[] {"default value", null, null, "for " + qualified(object.name()) + "." + name};
             default -> new Object[] {address.kind().label(), schema, name, schema + "." + name};

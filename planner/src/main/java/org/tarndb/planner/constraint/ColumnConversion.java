@@ -1,7 +1,5 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.expr.Call;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
@@ -10,8 +8,10 @@ import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.exec.modify.RowExpr;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.BoundedContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;

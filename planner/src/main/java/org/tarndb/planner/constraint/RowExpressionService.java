@@ -1,29 +1,26 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.storage.error.Cancellation;
-import org.tarndb.planner.function.SessionInfo;
-import org.tarndb.planner.function.SessionServices;
-import org.tarndb.storage.catalog.SequenceDef;
-import org.tarndb.storage.env.Env;
-import java.util.function.ToLongFunction;
-import java.util.Random;
-import java.util.HashMap;
-import java.util.Map;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
+import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.JobDef;
@@ -31,8 +28,11 @@ import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.RowExpressionCompiler;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
@@ -108,7 +108,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
         BindContext names = namesOf(environment);
         ColumnConversion conversion = ColumnConversion.bind(
                 table, parseCached(sql).node, table.columns().get(ordinal), names, RowEvaluationContext.INSTANCE);
-        byte[] anyRow = table.layout().encode(new @Nullable Object[table.columns().size()]);
+        byte[] anyRow =
+                table.layout().encode(new @Nullable Object[table.columns().size()]);
         Map<String, SequenceDef> sequences = new HashMap<>();
         for (SequenceDef sequence : names.names().catalog().objects(SequenceDef.class)) {
             sequences.put(NameResolver.print(sequence.name()), sequence);

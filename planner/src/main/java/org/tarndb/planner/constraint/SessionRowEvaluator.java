@@ -1,6 +1,5 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.storage.type.DateTimes;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Supplier;
@@ -15,6 +14,7 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowEvaluator;
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.error.Cancellation;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.SessionLocks;

@@ -83,10 +83,12 @@ final class MigrationRules {
     private void rejectScans(@Nullable Plan node, boolean limited) {
         if (node instanceof TableScan scan) {
             boolean isLong = scan.bounds().isAll()
-                    ? blockedIds.contains(scan.table().id()) || view.statistics(scan.table()).estimate() > SMALL_TABLE_ROWS
+                    ? blockedIds.contains(scan.table().id())
+                            || view.statistics(scan.table()).estimate() > SMALL_TABLE_ROWS
                     : scan.estimatedRows() > SMALL_TABLE_ROWS;
             if (isLong && !(limited && scan.filter() == null)) {
-                throw DdlCommand.wouldBlock("It scans " + scan.table().describe() + " after a schema change in the same transaction.");
+                throw DdlCommand.wouldBlock(
+                        "It scans " + scan.table().describe() + " after a schema change in the same transaction.");
             }
         } else if (node != null && !(node instanceof AsOf)) {
             boolean stops = node instanceof Limit limit ? limit.fetch() != null : limited && node instanceof Project;

@@ -32,9 +32,14 @@ final class DomainViews {
 
     private static ViewBuilder<?> domains() {
         ViewBuilder<DomainDef> view = view("domains", DomainViews::visible).name("domain", DomainDef::name);
-        InformationSchema.addDataType(view, "text", DomainDef::value);
-        return InformationSchema.addUnderlyingType(view, DomainDef::value)
+        InformationSchema.addDataType(view, "text", DomainViews::column);
+        return InformationSchema.addUnderlyingType(view, DomainViews::column)
                 .column("domain_default text", domain -> PgExpressions.defaultOf(domain.value()));
+    }
+
+    /** Returns a column of the domain, which the standard describes by the domain's immediate base type. */
+    private static ColumnDef column(DomainDef domain) {
+        return domain.value().withDomain(new DomainDef.Use(domain, false));
     }
 
     private static ViewBuilder<?> constraints() {

@@ -376,7 +376,12 @@ public final class Catalog {
         Catalog changed = with(object.id(), object.withTypes(column -> column.refresh(this)));
         for (SchemaObject user :
                 object.kind() == ObjectKind.TYPE ? usersOf(ObjectAddress.of(object)) : List.<SchemaObject>of()) {
-            changed = changed.withObject(changed.containerOf(ObjectAddress.of(user)));
+            // A domain may name its own users in a default or check, but it cannot embed them.
+            SchemaObject current = changed.containerOf(ObjectAddress.of(user));
+            Catalog types = changed;
+            changed = current.withTypes(column -> column.refresh(types)) == current
+                    ? changed
+                    : changed.withObject(current);
         }
         return changed;
     }

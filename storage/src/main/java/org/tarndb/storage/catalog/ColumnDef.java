@@ -43,7 +43,7 @@ public record ColumnDef(
                 : columns.stream().map(replacement).toList();
     }
 
-    /** Returns the column with the catalog's version of its user-defined type, or this instance if it has that. */
+    /** Returns the column with the catalog's version of its user-defined type, or this instance if the type is already current. */
     @SuppressWarnings("ReferenceEquality") // The versions of a user-defined type are equal.
     ColumnDef refresh(Catalog catalog) {
         List<ObjectAddress> used = TypeDef.addressesOf(type);

@@ -145,8 +145,8 @@ public sealed class IndexEntries permits TaskEntries {
         return cause.wrap(
                         cause.code(),
                         "could not evaluate expression of index \"" + index.name() + "\": " + cause.primaryMessage())
-                .withDetail("The expression failed for row " + table.describeKey(rowKey) + " of table \""
-                        + table.name() + "\".");
+                .withDetail("The expression failed for row " + table.describeKey(rowKey) + " of table \"" + table.name()
+                        + "\".");
     }
 
     /**

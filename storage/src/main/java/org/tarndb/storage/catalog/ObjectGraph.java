@@ -21,7 +21,8 @@ record ObjectGraph(
         IdMap<List<ForeignKeyReference>> references,
         IdMap<TableDef> altered) {
     static ObjectGraph of(List<SchemaObject> objects) {
-        ObjectGraph graph = new ObjectGraph(IdMap.empty(), new IdIndex<>(), new IdIndex<>(), IdMap.empty(), IdMap.empty());
+        ObjectGraph graph =
+                new ObjectGraph(IdMap.empty(), new IdIndex<>(), new IdIndex<>(), IdMap.empty(), IdMap.empty());
         // The second pass completes the outlines that refer to later objects.
         for (int pass = 0; pass < 2; pass++) {
             for (SchemaObject object : objects) {
@@ -52,7 +53,8 @@ record ObjectGraph(
                         before == null ? Map.of() : before.dependencies,
                         after == null ? Map.of() : after.dependencies),
                 referencesWith(id, object),
-                altered.with(id, object instanceof TableDef table && !table.jobs().isEmpty() ? table : null));
+                altered.with(
+                        id, object instanceof TableDef table && !table.jobs().isEmpty() ? table : null));
     }
 
     private IdMap<List<ForeignKeyReference>> referencesWith(long id, @Nullable SchemaObject object) {

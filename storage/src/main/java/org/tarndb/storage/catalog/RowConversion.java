@@ -1,17 +1,17 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.env.Env;
-import org.tarndb.storage.codec.RowLayout;
-import java.util.Objects;
-import java.util.function.ToLongFunction;
-import java.util.function.BinaryOperator;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
@@ -119,7 +119,8 @@ public final class RowConversion {
             }
             RowExpression value = using == null
                     ? null
-                    : ComputedKey.compiler().compile(before, using, after.columns().get(ordinal), environment);
+                    : ComputedKey.compiler()
+                            .compile(before, using, after.columns().get(ordinal), environment);
             UnaryOperator<byte[]> converter = value == null
                     ? converter(null, null)
                     : converter(row -> value.evaluate(before.layout(), row), value.type());
@@ -134,8 +135,7 @@ public final class RowConversion {
             return new Fill(
                     fillId,
                     valueLayout(),
-                    ComputedKey.compiler()
-                            .compileDefault(after, ordinal, Objects.requireNonNull(using), environment));
+                    ComputedKey.compiler().compileDefault(after, ordinal, Objects.requireNonNull(using), environment));
         }
     }
 
@@ -186,7 +186,8 @@ public final class RowConversion {
 
     /** Returns whether a cast between two types either fails or returns an equal value. */
     public static boolean preservesValues(SqlType from, SqlType to) {
-        return Casts.isIdentity(from, to) || (from.kind().isInteger() && to.kind().isInteger());
+        return Casts.isIdentity(from, to)
+                || (from.kind().isInteger() && to.kind().isInteger());
     }
 
     public List<Step> steps() {
@@ -209,7 +210,10 @@ public final class RowConversion {
             for (CheckDef check : checks) {
                 conditions.add(ComputedKey.compiler().compile(target, check.sql(), null, environment));
             }
-            result = new Compiled(steps.stream().map(step -> step.compile(storedLayout())).toList(), steps.stream().filter(Step::isFill).map(Step::compileFill).toList(), conditions);
+            result = new Compiled(
+                    steps.stream().map(step -> step.compile(storedLayout())).toList(),
+                    steps.stream().filter(Step::isFill).map(Step::compileFill).toList(),
+                    conditions);
             compiled = result;
         }
         return result;

@@ -1,9 +1,9 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.error.ErrorCode;
 import java.util.function.ToLongFunction;
-import org.tarndb.storage.env.Env;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**

@@ -102,7 +102,9 @@ final class TaskEntries extends IndexEntries {
 
     @Override
     public byte[] value(byte[] row) {
-        return kind == Kind.COPY ? conversion.convert(row) : hasValues() ? super.value(conversion.convert(row)) : NO_VALUE;
+        return kind == Kind.COPY
+                ? conversion.convert(row)
+                : hasValues() ? super.value(conversion.convert(row)) : NO_VALUE;
     }
 
     @Override

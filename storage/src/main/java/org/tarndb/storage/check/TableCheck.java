@@ -160,7 +160,9 @@ public final class TableCheck {
                 findDuplicates(index, indexVersion.entries(), problems);
             }
         }
-        String kind = index.isTask() ? "task of a job" : (def.unique() ? "unique index" : "index") + (def.isActive() ? "" : ", being built");
+        String kind = index.isTask()
+                ? "task of a job"
+                : (def.unique() ? "unique index" : "index") + (def.isActive() ? "" : ", being built");
         return problems.result(def.name(), indexVersion.entries().size(), kind);
     }
 

@@ -222,7 +222,7 @@ public final class RecordCodec {
         if (value == null && !component.stored.nullable()) {
             throw new IllegalStateException(component.field + " is not stored as nullable");
         }
-        if (value == null || Objects.equals(value, component.defaultValue())) {
+        if (value == null || Objects.deepEquals(value, component.defaultValue())) {
             return;
         }
         boolean optional = component.stored.optional();

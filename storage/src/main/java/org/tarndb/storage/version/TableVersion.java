@@ -1,8 +1,8 @@
 package org.tarndb.storage.version;
 
-import org.tarndb.storage.catalog.TableDef;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 
 /** The rows of a table and the entries of its indexes in one version. Immutable. */

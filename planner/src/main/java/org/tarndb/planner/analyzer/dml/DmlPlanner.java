@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -293,11 +292,7 @@ public final class DmlPlanner {
     /** Records the privileges on the target. As in PostgreSQL, SELECT is required only to use its columns. */
     private void requirePrivileges() {
         actions.forEach(this::requirePrivilege);
-        if (!planner.context()
-                        .references()
-                        .relations()
-                        .getOrDefault(table.name(), Set.of())
-                        .isEmpty()
+        if (planner.context().references().readsColumnsOf(table.name())
                 || actions.stream().allMatch(action -> action.kind() == Action.Kind.NOTHING)) {
             planner.context().privileges().add(table, Privilege.SELECT);
         }

@@ -2,9 +2,6 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.storage.catalog.Privilege;
-import org.tarndb.storage.catalog.Authorizer;
-import org.tarndb.storage.catalog.StoredSql;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
@@ -36,6 +33,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.Coercions;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ColumnDef.Generation;
@@ -43,8 +41,10 @@ import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -65,7 +65,8 @@ final class AlterTableExecutor {
     /** The IDs of the sequences from which the statement has drawn the values of a column. */
     private final Set<Long> usedSequences;
 
-    private AlterTableExecutor(DdlContext ddl, TableDef table, Queue<AlterTableAction> pending, Set<Long> usedSequences) {
+    private AlterTableExecutor(
+            DdlContext ddl, TableDef table, Queue<AlterTableAction> pending, Set<Long> usedSequences) {
         this.usedSequences = usedSequences;
         this.pending = pending;
         this.ddl = ddl;
@@ -216,15 +217,18 @@ final class AlterTableExecutor {
                     value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
             BindContext names = ddl.newBindContext();
             ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
-            boolean fill = lockSequences(ObjectReferences.inRowExpression(source, current, names.names(), names.coercer()))
-                    && conversion.isFill()
-                    && !context.session().services().isSeeded();
+            boolean fill =
+                    lockSequences(ObjectReferences.inRowExpression(source, current, names.names(), names.coercer()))
+                            && conversion.isFill()
+                            && !context.session().services().isSeeded();
             using = new TableAlteration.Using(
                     column.type(),
                     row -> conversion.evaluate(current.layout(), row),
-                    fill || conversion.isReproducible() ? ddl.store(source, table.name(), current, names).text() : null,
+                    fill || conversion.isReproducible()
+                            ? ddl.store(source, table.name(), current, names).text()
+                            : null,
                     fill,
-                    ddl.lockType(column).domain());
+                    ddl.lockType(column, table.name()).domain());
         }
         alter(new TableAlteration.ChangeType(
                 current.ordinalOf(column.name()),
@@ -244,7 +248,9 @@ final class AlterTableExecutor {
             if (ddl.catalog().object(used.id()) instanceof SequenceDef sequence) {
                 // PostgreSQL computes all columns of a row together, but Tarn computes one column after another.
                 if (!usedSequences.add(sequence.id())) {
-                    throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot use " + sequence.describe() + " for the values of several columns")
+                    throw new TarnException(
+                                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                                    "cannot use " + sequence.describe() + " for the values of several columns")
                             .withHint("Add the columns in separate statements.");
                 }
                 ddl.schema().lock(sequence, LockMode.ROW_EXCLUSIVE);

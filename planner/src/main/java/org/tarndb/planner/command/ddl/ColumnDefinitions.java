@@ -21,6 +21,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.constraint.RowExpressionService;
+import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
@@ -107,7 +108,7 @@ final class ColumnDefinitions {
         if (typed.type().isPseudoType()) {
             throw StatementErrors.unsupported("a column of type " + typed.type(), name);
         }
-        return ddl.lockType(typed);
+        return ddl.lockType(typed, table);
     }
 
     ColumnDef withIdentity(ColumnDef column, ColumnDefinition.Identity identity) {
@@ -176,9 +177,16 @@ final class ColumnDefinitions {
                         "cannot use generated column \"" + name + "\" in column generation expression");
             }
         }
-        if (Exprs.dependsOnSession(bound)) {
+        if (Exprs.dependsOnSession(withoutDomainChecks(bound))) {
             throw errorAt(value, ErrorCode.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
         }
         return column.withDefault(ddl.store(value, table, row, context));
+    }
+
+    /** A domain's constraints do not affect the value, and they can change later. */
+    private static Expr withoutDomainChecks(Expr expr) {
+        return expr instanceof DomainCheck check
+                ? withoutDomainChecks(check.operand())
+                : Exprs.mapChildren(expr, ColumnDefinitions::withoutDomainChecks);
     }
 }

@@ -93,7 +93,9 @@ public final class CreateTableAsPlan implements CommandPlan {
         TableDef table = scope.schema()
                 .createTable(new TableSpec(
                                 name,
-                                TableCommands.columnsOf(ddl, query.columns(), node.columns(), node),
+                                TableCommands.columnsOf(query.columns(), node.columns(), node).stream()
+                                        .map(column -> ddl.lockType(column, name))
+                                        .toList(),
                                 List.of(),
                                 primaryKeyName,
                                 List.of())

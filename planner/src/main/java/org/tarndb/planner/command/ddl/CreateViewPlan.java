@@ -50,7 +50,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
     public void create(DdlContext ddl) {
         QueryPlanner planner = planner(ddl);
         PlannedQuery query = planner.context().withFixedLiterals(() -> planner.plan(node.query()));
-        List<ColumnDef> columns = TableCommands.columnsOf(ddl, query.columns(), node.columns(), node);
+        List<ColumnDef> columns = TableCommands.columnsOf(query.columns(), node.columns(), node);
         if (!planner.context().parameters().toList().isEmpty()) {
             throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "a view cannot have parameters");
         }
@@ -72,6 +72,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
                 node.name(),
                 node.temporary()
                         || used.stream().anyMatch(object -> object.name().isTemporary()));
+        columns.forEach(column -> ddl.lockType(column, name));
         if (ddl.reserve(name, node.orReplace())) {
             ddl.own(ddl.schema().createObject(id -> new ViewDef(id, name, columns, stored)));
             return;

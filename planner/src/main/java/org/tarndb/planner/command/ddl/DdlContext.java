@@ -12,7 +12,6 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -27,6 +26,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.SchemaEditor;
@@ -191,7 +191,7 @@ public record DdlContext(SessionControl session, StatementScope scope) {
     }
 
     /**
-     * Returns the stored form of an expression of a table, and locks the objects that it uses.
+     * Returns the stored form of an expression of a table or domain, and locks the objects that it uses.
      *
      * @param row the table whose columns the expression can read, or null
      * @param bound the context in which the expression has been bound
@@ -201,17 +201,22 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         for (SchemaObject object : sql.uses().stream()
                 .flatMap(used -> Stream.ofNullable(bound.names().catalog().object(used.id())))
                 .toList()) {
-            if (object.name().isTemporary() && !table.isTemporary()) {
-                throw StatementErrors.unsupported("using a temporary object in a permanent table", expression);
-            }
-            schema().lock(object, LockMode.ACCESS_SHARE);
+            lockUsed(object, table);
         }
         return sql;
     }
 
-    /** Keeps the type of a new column from being dropped or altered concurrently, and returns the column. */
-    ColumnDef lockType(ColumnDef column) {
-        column.typeDefinitions().forEach(type -> schema().lock(type, LockMode.ACCESS_SHARE));
+    /** Keeps the type of a new column of an object from being dropped or altered concurrently, and returns the column. */
+    ColumnDef lockType(ColumnDef column, ObjectName object) {
+        column.typeDefinitions().forEach(type -> lockUsed(type, object));
         return column;
+    }
+
+    private void lockUsed(SchemaObject used, ObjectName user) {
+        if (used.name().isTemporary() && !user.isTemporary()) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "a permanent object cannot use temporary " + used.describe());
+        }
+        schema().lock(used, LockMode.ACCESS_SHARE);
     }
 }

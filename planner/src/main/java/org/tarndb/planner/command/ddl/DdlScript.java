@@ -14,19 +14,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.sequence.Sequences;
 
 /** The statements that recreate a set of objects, in an order that the catalog's dependency graph determines. */
@@ -131,9 +132,25 @@ public final class DdlScript {
         sections.computeIfAbsent(section, unused -> new ArrayList<>()).add(statement);
     }
 
-    /** Returns whether an expression uses a relation or sequence, which may depend on the expression's object. */
-    static boolean mayCloseCycle(StoredSql sql) {
-        return sql.uses().stream().anyMatch(used -> used.kind().isRelation());
+    /**
+     * Returns whether an expression must be added after its object. That is harmless for a table, but a domain cannot
+     * get a check once an array of it is stored, so only a real cycle counts.
+     */
+    boolean mayCloseCycle(SchemaObject object, StoredSql sql) {
+        Set<Long> visited = new HashSet<>();
+        return sql.uses().stream()
+                .anyMatch(
+                        used -> object.kind().isRelation() ? used.kind().isRelation() : reaches(used, object, visited));
+    }
+
+    private boolean reaches(ObjectAddress from, SchemaObject target, Set<Long> visited) {
+        SchemaObject object = catalog.object(from.id());
+        return object != null
+                && visited.add(object.id())
+                && (object.id() == target.id()
+                        || catalog.dependenciesOf(object).stream()
+                                .anyMatch(edge -> edge.type() != Dependency.Type.AUTOMATIC
+                                        && reaches(edge.referenced(), target, visited)));
     }
 
     /** Adds a part once all objects exist. */
@@ -142,22 +159,17 @@ public final class DdlScript {
         add(Section.DEFERRED, statement);
     }
 
-    /** Returns the CHECK clauses for the CREATE statement of an object, and defers the other checks. */
-    List<String> inlineChecks(SchemaObject object, List<CheckDef> checks) {
+    /** Returns the constraint clauses for the CREATE statement of an object, and defers the other checks. */
+    List<String> inlineChecks(SchemaObject object, List<CheckDef> checks, Function<CheckDef, String> definition) {
         List<String> inline = new ArrayList<>();
         for (CheckDef check : checks) {
-            String clause = DdlGenerator.constraint(check.name())
-                    + (check.notNull()
-                            ? "NOT NULL "
-                                    + quote(object.columns()
-                                            .get(check.column((TableDef) object))
-                                            .name())
-                            : "CHECK (" + check.sql() + ")");
+            String clause = DdlGenerator.constraint(check.name()) + definition.apply(check);
             ObjectAddress address = ObjectAddress.of(ObjectKind.CONSTRAINT, object.id(), check.id());
-            String statement = "ALTER " + object.kind() + " " + DdlGenerator.name(object) + " ADD " + clause;
+            String statement = (object instanceof DomainDef ? "ALTER DOMAIN " : "ALTER TABLE ")
+                    + DdlGenerator.name(object) + " ADD " + clause;
             if (!check.validated()) {
                 addKey(address, true, statement + " NOT VALID"); // The rows may violate it.
-            } else if (mayCloseCycle(check.condition())) {
+            } else if (mayCloseCycle(object, check.condition())) {
                 defer(address, statement);
             } else {
                 inline.add(clause);

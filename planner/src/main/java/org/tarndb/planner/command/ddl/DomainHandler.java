@@ -287,26 +287,15 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
                 "CREATE DOMAIN " + DdlGenerator.name(domain) + " AS " + DdlGenerator.declaredType(domain.value()));
         ObjectAddress defaultPart = ObjectAddress.of(domain).as(ObjectKind.DEFAULT);
         StoredSql value = domain.value().expression();
-        if (value != null && !DdlScript.mayCloseCycle(value)) {
+        if (value != null && !script.mayCloseCycle(domain, value)) {
             create.append(DdlGenerator.defaultClause(value.text()));
         } else if (value != null) {
             script.defer(defaultPart, alter + " SET" + DdlGenerator.defaultClause(value.text()));
         } else if (domain.value().effectiveDefault() != null) {
             script.defer(defaultPart, alter + " DROP DEFAULT"); // CREATE DOMAIN copies the default of the base.
         }
-        for (CheckDef check : domain.checks()) {
-            String clause = DdlGenerator.constraint(check.name()) + PgConstraint.ofDomain(check, true);
-            ObjectAddress address = ObjectAddress.of(ObjectKind.CONSTRAINT, domain.id(), check.id());
-            if (!check.validated()) {
-                script.addKey(address, true, alter + " ADD " + clause + " NOT VALID"); // The rows may violate it.
-            } else if (DdlScript.mayCloseCycle(check.condition())
-                    || check.condition().uses().stream()
-                            .anyMatch(used -> script.catalog.object(used.id()) instanceof DomainDef)) {
-                script.defer(address, alter + " ADD " + clause);
-            } else {
-                create.append("\n    ").append(clause);
-            }
-        }
+        script.inlineChecks(domain, domain.checks(), check -> PgConstraint.ofDomain(check, true))
+                .forEach(clause -> create.append("\n    ").append(clause));
         script.create(domain, create.toString());
     }
 }

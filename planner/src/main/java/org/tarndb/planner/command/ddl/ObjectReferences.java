@@ -17,6 +17,7 @@ import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -119,29 +120,44 @@ class ObjectReferences implements SqlRewriter {
     public Expression expression(Expression expression) {
         if (expression instanceof Cast cast
                 && !cast.type().array()
-                && cast.type().builtinName().matches("regclass|regtype")
+                && cast.type().builtinName().matches("regclass|regtype|regnamespace")
                 && cast.operand() instanceof Literal.StringLiteral literal) {
             return new Cast(objectName(literal, cast.type()), cast.type(), cast.position());
         }
         return expression instanceof FunctionCall call ? call(call) : expression;
     }
 
-    /** Qualifies a literal of type {@code regclass} or {@code regtype} if it names a user's object. */
+    /** Qualifies a literal of an OID alias type if it names a user's object. */
     private Expression objectName(Literal.StringLiteral literal, TypeName type) {
         boolean isType = type.builtinName().equals("regtype");
+        String suffix = isType && literal.value().endsWith("[]") ? "[]" : "";
+        String text = literal.value().substring(0, literal.value().length() - suffix.length());
+        QualifiedName name;
         SchemaObject object;
         try {
-            object = isType && BuiltinTypes.parse(literal.value()) != null
-                    ? null
-                    : find(NameResolver.parse(literal.value()));
+            name = NameResolver.parse(text);
+            object = isType && BuiltinTypes.parse(text) != null ? null : find(name);
         } catch (TarnException e) {
-            return literal; // An OID, or a type name such as "integer[]".
+            return literal; // An OID, or a type name such as "double precision".
+        }
+        if (type.builtinName().equals("regnamespace")) {
+            String schema = name.last().text();
+            return untracked(literal, !Catalog.isSystemSchema(schema) && !schema.equals(Catalog.DEFAULT_SCHEMA), type);
         }
         if (object == null || isType != (object.kind() == ObjectKind.TYPE)) {
-            return literal;
+            return untracked(literal, !isType && names.catalog().isNameInUse(names.resolveIndex(name)), type);
         }
         uses.add(ObjectAddress.of(object));
-        return literal(nameOf(object));
+        return new Literal.StringLiteral(NameResolver.print(nameOf(object)) + suffix, Position.NONE);
+    }
+
+    /** Rejects the name of an index or schema, because the stored text would not follow a rename. */
+    private Expression untracked(Literal.StringLiteral literal, boolean canBeRenamed, TypeName type) {
+        if (canBeRenamed && coercer != null) {
+            throw StatementErrors.unsupported("storing this " + type.builtinName() + " literal", literal)
+                    .withHint("Cast it to text first, so that the name is looked up each time.");
+        }
+        return literal;
     }
 
     private FunctionCall call(FunctionCall call) {

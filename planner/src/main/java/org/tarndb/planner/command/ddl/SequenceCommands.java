@@ -16,10 +16,12 @@ import org.tarndb.parser.ast.statement.SequenceOption.Kind;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
@@ -94,11 +96,11 @@ public final class SequenceCommands {
         SequenceOptions resolved = resolve(sequence.options(), defaultType);
         SequenceDef changed = sequence.withOptions(resolved);
         if (options.containsKey(Kind.OWNED_BY)) {
+            changed = changed.withOwner(owner(sequence.name()));
             if (sequence.isIdentityIn(ddl.catalog())) {
                 throw new TarnException(
                         ErrorCode.FEATURE_NOT_SUPPORTED, "cannot change ownership of identity sequence");
             }
-            changed = changed.withOwner(owner(sequence.name()));
         }
         if (options.containsKey(Kind.RESTART)) {
             ddl.schema()
@@ -163,6 +165,13 @@ public final class SequenceCommands {
         }
         TableDef table = ddl.names().requireTable(tableName);
         ddl.session().authorizer().requireOwner(table);
+        SchemaObject existing = ddl.catalog().object(sequence);
+        Authorizer user = ddl.session().authorizer();
+        if ((existing == null ? user : user.asOwnerOf(existing)).userId()
+                != user.asOwnerOf(table).userId()) {
+            throw errorAt(
+                    column, ErrorCode.OBJECT_NOT_IN_STATE, "sequence must have same owner as table it is linked to");
+        }
         if (!table.name().schema().equals(sequence.schema())) {
             throw errorAt(
                     column, ErrorCode.OBJECT_NOT_IN_STATE, "sequence must be in same schema as table it is linked to");

@@ -144,8 +144,7 @@ public final class TableCommands {
     }
 
     /** Returns the columns of a table or view that a query defines. Explicit names replace the leading labels. */
-    static List<ColumnDef> columnsOf(
-            DdlContext ddl, List<ResultColumn> results, List<Identifier> explicitNames, Node statement) {
+    static List<ColumnDef> columnsOf(List<ResultColumn> results, List<Identifier> explicitNames, Node statement) {
         if (explicitNames.size() > results.size()) {
             throw errorAt(explicitNames.get(0), ErrorCode.SYNTAX_ERROR, "too many column names were specified");
         }
@@ -167,12 +166,12 @@ public final class TableCommands {
                         ErrorCode.INVALID_TABLE_DEFINITION,
                         "column \"" + result.label() + "\" has pseudo-type record");
             }
-            columns.add(ddl.lockType(new ColumnDef(
+            columns.add(new ColumnDef(
                             names.get(columns.size()).text(),
                             type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type,
                             true,
                             null)
-                    .withDomain(result.domain())));
+                    .withDomain(result.domain()));
         }
         requireColumnNames(names);
         return columns;

@@ -55,7 +55,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
         List<ColumnDef> columns = new ArrayList<>();
         for (ColumnDef column : table.columns()) {
             StoredSql value = column.generation() == ColumnDef.Generation.NONE ? column.expression() : null;
-            if (value != null && DdlScript.mayCloseCycle(value)) {
+            if (value != null && script.mayCloseCycle(table, value)) {
                 script.defer(
                         ObjectAddress.column(table, column.name()).as(ObjectKind.DEFAULT),
                         "ALTER TABLE " + name + " ALTER " + quote(column.name()) + " SET"
@@ -65,7 +65,14 @@ final class TableHandler extends ObjectHandler<TableDef> {
                 columns.add(column);
             }
         }
-        script.create(table, script.ddl.createTable(table, columns, script.inlineChecks(table, table.checks())));
+        List<String> checks = script.inlineChecks(
+                table,
+                table.checks(),
+                check -> check.notNull()
+                        ? "NOT NULL "
+                                + quote(table.columns().get(check.column(table)).name())
+                        : "CHECK (" + check.sql() + ")");
+        script.create(table, script.ddl.createTable(table, columns, checks));
         List<IndexDef> beforeKey = table.indexesBeforeKey();
         if (!beforeKey.isEmpty()) {
             beforeKey.forEach(index -> script.create(table, DdlGenerator.createIndex(table, index)));

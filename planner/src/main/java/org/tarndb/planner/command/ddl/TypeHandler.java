@@ -34,7 +34,7 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
 
     public static void create(DdlContext ddl, CreateEnum node) {
         ObjectName name = ddl.nameForCreate(node.name(), false);
-        if (!ddl.reserve(name, true)) {
+        if (!ddl.schema().tryReserveName(name)) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "type \"" + name + "\" already exists");
         }
         ddl.own(ddl.schema()

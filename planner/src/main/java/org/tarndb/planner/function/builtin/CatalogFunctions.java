@@ -1,6 +1,5 @@
 package org.tarndb.planner.function.builtin;
 
-import org.tarndb.planner.function.Function.Input;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -8,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.storage.catalog.SearchPath;
@@ -20,7 +20,8 @@ final class CatalogFunctions implements FunctionLibrary {
         d.scalar(
                         "nextval(sequence T) -> bigint for text, regclass",
                         "Advances a sequence and returns the new value.",
-                        a -> SystemFunctions.services(a).nextValue(a.print(0), a.context().cancellation()))
+                        a -> SystemFunctions.services(a)
+                                .nextValue(a.print(0), a.context().cancellation()))
                 .volatileResult(Input.LEADER);
         d.scalar(
                         "currval(sequence T) -> bigint for text, regclass",

@@ -1,6 +1,5 @@
 package org.tarndb.planner.function.builtin;
 
-import org.tarndb.planner.function.Function.Input;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -11,6 +10,7 @@ import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.ArithmeticErrors;
 import org.tarndb.planner.function.Decimals;
 import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
