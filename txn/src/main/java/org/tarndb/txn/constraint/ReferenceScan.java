@@ -1,5 +1,8 @@
 package org.tarndb.txn.constraint;
 
+import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -41,6 +44,31 @@ public final class ReferenceScan {
         ForeignKeyMapping mapping = mappingIn(version.catalog(), tableId, keyId);
         TableVersion table = version.table(tableId);
         return mapping == null || table == null ? null : new ReferenceScan(mapping, version, table.rows());
+    }
+
+    /**
+     * Checks the foreign keys that a cut-over adds without having enforced them. All rows have the same values in their
+     * columns, so the first row decides.
+     *
+     * @param committed the table before the cut-over
+     * @param rows its rows after the cut-over
+     * @param after computes the version after the cut-over
+     * @throws TarnException FOREIGN_KEY_VIOLATION
+     */
+    public static void checkConstantKeys(
+            TableDef committed, TableDef target, SortedStore rows, Supplier<DatabaseVersion> after) {
+        Cursor<byte[]> first = rows.cursor(KeyRange.all());
+        for (ForeignKeyDef key : first.next() ? target.foreignKeys() : List.<ForeignKeyDef>of()) {
+            if (key.isValidated()
+                    && committed.foreignKey(key.id()) == null
+                    && key.columns().stream().noneMatch(column -> target.layout().isNull(first.value(), column))) {
+                DatabaseVersion version = after.get();
+                ReferenceScan scan = Objects.requireNonNull(of(version, target.id(), key.id()));
+                if (scan.next() && scan.isMissing()) {
+                    throw scan.violation(version);
+                }
+            }
+        }
     }
 
     private static @Nullable ForeignKeyMapping mappingIn(Catalog catalog, long tableId, long keyId) {

@@ -1,0 +1,55 @@
+-- EXPLAIN of DDL, and the statements that ONLINE and online_ddl reject. The ORDER BY comments keep the lines in order.
+CREATE TABLE p (id int PRIMARY KEY);
+CREATE TABLE t (id int PRIMARY KEY, a int);
+EXPLAIN (COSTS OFF) ALTER TABLE t ADD FOREIGN KEY (a) REFERENCES p /* ORDER BY */;
+--> ALTER TABLE
+-->   Method: blocking
+-->   Reason: The setting online_ddl is off.
+-->   Work: build index "t_a_fkey" of table "t"
+-->   Work: check foreign key "t_a_fkey" in table "t"
+-->   Lock: SHARE ROW EXCLUSIVE on table "p"
+-->   Lock: ACCESS EXCLUSIVE on table "t"
+-->   Writers: wait during the work and until the transaction ends
+EXPLAIN (COSTS OFF) ALTER TABLE t ALTER a TYPE text, ADD b int ONLINE /* ORDER BY */;
+--> ALTER TABLE
+-->   Method: online
+-->   Work: apply "a" by rewriting table "t"
+-->   Lock: ACCESS EXCLUSIVE on table "t" at the cut-over
+-->   Writers: wait only for the cut-over
+EXPLAIN (COSTS OFF) CREATE INDEX ON t (a) ONLINE /* ORDER BY */;
+--> CREATE INDEX
+-->   Method: online
+-->   Work: build index "t_a_idx" of table "t"
+-->   Writers: do not wait
+ALTER TABLE t DROP CONSTRAINT t_pkey ONLINE;
+--> ERROR 0A000
+ALTER TABLE t ADD CHECK (a < extract(year FROM now())) ONLINE;
+--> ERROR 0A000
+ALTER TABLE t ALTER a TYPE text USING current_user ONLINE;
+--> ERROR 0A000
+ALTER TABLE t ALTER a TYPE text USING a::regclass::text ONLINE;
+--> ERROR 0A000
+ALTER TABLE t ALTER a SET NOT NULL ONLINE WITH (speed = 1);
+--> ERROR 42704
+ALTER JOB t_pkey PAUSE;
+--> ERROR 55000
+
+SET online_ddl = require;
+EXPLAIN REINDEX TABLE p /* ORDER BY */;
+--> REINDEX
+-->   Method: instant
+-->   Writers: do not wait
+EXPLAIN ALTER TABLE t DROP CONSTRAINT t_pkey /* ORDER BY */;
+--> ALTER TABLE
+-->   Method: rejected
+-->   Reason: The rows of a table that loses its primary key need new row IDs.
+ALTER TABLE t DROP CONSTRAINT t_pkey;
+--> ERROR 0A000
+BEGIN;
+ALTER TABLE t ALTER a SET NOT NULL ONLINE;
+--> ERROR 25001
+SET LOCAL online_ddl = prefer;
+ALTER TABLE t DROP CONSTRAINT t_pkey;
+COMMIT;
+SHOW online_ddl;
+--> require
