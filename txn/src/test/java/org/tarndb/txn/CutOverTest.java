@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.storage.catalog.ReferentialAction;
-import org.tarndb.txn.ddl.ForeignKeySpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -31,6 +30,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -284,15 +284,25 @@ class CutOverTest {
                 Objects.requireNonNull(schema.latestCatalog().table(TestDatabase.T)),
                 new TableAlteration.AddColumn(Alteration.column("R", true), 7L));
         schema.constraints()
-                .addForeignKey(table, new ForeignKeySpec(
-                        "R_FKEY", List.of(table.ordinalOf("R")), Alteration.PARENT, List.of(), ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, false, false));
+                .addForeignKey(
+                        table,
+                        new ForeignKeySpec(
+                                "R_FKEY",
+                                List.of(table.ordinalOf("R")),
+                                Alteration.PARENT,
+                                List.of(),
+                                ReferentialAction.NO_ACTION,
+                                ReferentialAction.NO_ACTION,
+                                false,
+                                false));
     }
 
     private void deleteParent7() {
         commit(transaction -> transaction.execute("DELETE", Cancellation.never(), scope -> {
             TableDef parent = Objects.requireNonNull(scope.view().catalog().table(Alteration.PARENT));
             byte[] key = parent.keyCodec().encode(7L);
-            return TestRows.delete(scope.rows(), parent, key, scope.view().table(parent).get(key));
+            return TestRows.delete(
+                    scope.rows(), parent, key, scope.view().table(parent).get(key));
         }));
     }
 
@@ -307,23 +317,104 @@ class CutOverTest {
         Transaction retry = db.begin();
         assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, codeOf(provisionally(retry, CutOverTest::addReferenceTo7)));
         submit(retry::commit).result();
-        assertEquals(JobPhase.FAILED, start(CutOverTest::addReferenceTo7, JobSettings.DEFAULT).status().phase());
+        assertEquals(
+                JobPhase.FAILED,
+                start(CutOverTest::addReferenceTo7, JobSettings.DEFAULT)
+                        .status()
+                        .phase());
 
         commit(transaction -> insert(transaction, Alteration.PARENT, 7L));
-        assertEquals(JobPhase.DONE, start(CutOverTest::addReferenceTo7, JobSettings.DEFAULT).status().phase());
+        assertEquals(
+                JobPhase.DONE,
+                start(CutOverTest::addReferenceTo7, JobSettings.DEFAULT)
+                        .status()
+                        .phase());
     }
 
     @ParameterizedTest
     @EnumSource(names = {"INDEX_E", "NOT_NULL_B", "REFERENCE_B"})
     void runsBesideIndexBuildUnlessItRewrites(Alteration change) {
         Job[] build = new Job[1];
-        submit(() -> build[0] = db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", true).withOptions(PAUSED.toOptions()))).result();
+        submit(() -> build[0] = db.database
+                        .jobs()
+                        .start(db.table(), TestDatabase.indexOnB("I", true).withOptions(PAUSED.toOptions())))
+                .result();
         Transaction migration = db.begin();
         assertEquals(ErrorCode.OBJECT_IN_USE, codeOf(provisionally(migration, Alteration.DIVIDE_B::apply)));
         provisionally(migration, change::apply).result();
         submit(migration::commit).result();
         submit(build[0]::resume);
         assertEquals(JobPhase.DONE, build[0].status().phase());
+    }
+
+    private void useWholeTableSteps() {
+        db.close();
+        files = files.kill();
+        db = TestDatabase.onFiles(
+                1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false, Alteration.TABLE);
+    }
+
+    /** Passes each row's value of C on to the previous row, in one statement. */
+    private static void rotateC(Transaction transaction) {
+        transaction.execute("UPDATE", Cancellation.never(), scope -> {
+            TableDef table = Objects.requireNonNull(scope.view().catalog().table(TestDatabase.T));
+            scope.lockTarget(table, SearchPath.DEFAULT);
+            List<Object> values = column(scope.view(), Alteration.C);
+            RowCursor rows = scope.view().table(table).scan(KeyRange.all(), false);
+            for (int i = 1; rows.next(); i++) {
+                Object[] row = table.layout().decode(rows.row());
+                row[Alteration.C] = values.get(i % values.size());
+                TestRows.update(
+                        scope.rows(),
+                        table,
+                        rows.key(),
+                        rows.row(),
+                        table.layout().encode(row));
+            }
+            return 0;
+        });
+    }
+
+    @Test
+    void passesNewKeysBetweenRowsOfSpilledTransaction() {
+        useWholeTableSteps();
+        commit(transaction -> LongStream.rangeClosed(5, 100).forEach(id -> insert(transaction, id, 1L)));
+        Transaction migration = db.begin();
+        provisionally(migration, Alteration.NEW_KEY::apply).result();
+        commit(CutOverTest::rotateC);
+        db.checkInvariants();
+        submit(migration::commit).result();
+        assertEquals(
+                List.of(100L, 1L),
+                column(db.database.confirmed(), Alteration.ID).subList(0, 2));
+    }
+
+    @Test
+    void passesNewKeysBetweenRowsDuringStep() {
+        useWholeTableSteps();
+        Job job = start(Alteration.NEW_KEY::apply, JobSettings.DEFAULT.withMaxRowsPerSecond(20));
+        int rotations = 0;
+        for (; !job.isEnded(); rotations++) {
+            commit(CutOverTest::rotateC);
+            db.checkInvariants();
+            pass(70);
+        }
+        assertEquals(JobPhase.DONE, job.status().phase());
+        assertEquals(
+                1L + Math.floorMod(-rotations, 4),
+                column(db.database.confirmed(), Alteration.ID).get(0));
+    }
+
+    @Test
+    void findsCollisionInUniqueIndexUnderNewRowKeys() {
+        commit(transaction -> insert(transaction, TestDatabase.T, 5L, 50L, 5L, 101L));
+        Job job = start(
+                schema -> List.of(Alteration.REVERSE_KEY, Alteration.HALVE_C).forEach(change -> change.apply(schema)),
+                JobSettings.DEFAULT);
+        assertEquals(
+                ErrorCode.UNIQUE_VIOLATION,
+                Objects.requireNonNull(job.status().failure()).code());
+        assertB(1, 2, 3, 4, 5);
     }
 
     @Test
