@@ -7,10 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-<<<<<<< HEAD
-=======
 import java.util.Objects;
->>>>>>> main
 import java.util.Random;
 import java.util.Set;
 import java.util.function.ToLongFunction;

@@ -217,17 +217,10 @@ final class AlterTableExecutor {
                     value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
             BindContext names = ddl.newBindContext();
             ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
-<<<<<<< HEAD
-            boolean fill =
-                    lockSequences(ObjectReferences.inRowExpression(source, current, names.names(), names.coercer()))
-                            && conversion.isFill()
-                            && !context.session().services().isSeeded();
-=======
             Set<String> sequences =
                     lockSequences(ObjectReferences.inRowExpression(source, current, names.names(), names.coercer()));
             boolean fill = conversion.isFill(sequences)
                     && !context.session().services().isSeeded();
->>>>>>> main
             using = new TableAlteration.Using(
                     column.type(),
                     row -> conversion.evaluate(current.layout(), row),
