@@ -228,7 +228,7 @@ final class AlterTableExecutor {
                             ? ddl.store(source, table.name(), current, names).text()
                             : null,
                     fill,
-                    ddl.lockType(column).domain());
+                    ddl.lockType(column, table.name()).domain());
         }
         alter(new TableAlteration.ChangeType(
                 current.ordinalOf(column.name()),
