@@ -315,7 +315,7 @@ class OnlineConstraintsTest {
                 "INSERT INTO t VALUES (50, 77); DELETE FROM t WHERE v = 77; true",
                 "INSERT INTO t VALUES (50, 77); INSERT INTO p VALUES (77); true",
                 "INSERT INTO t VALUES (50, 77); UPDATE t SET v = NULL WHERE v = 77; true",
-                "INSERT INTO t VALUES (50, 77); UPDATE t SET v = 78 WHERE v = 77; false",
+                "INSERT INTO t VALUES (50, 77); UPDATE t SET id = 51 WHERE v = 77; false",
                 "INSERT INTO t VALUES (50, 5); DELETE FROM p WHERE id = 5; false",
                 "INSERT INTO t VALUES (50, 5); UPDATE p SET id = 55 WHERE id = 5; false",
             })

@@ -212,9 +212,9 @@ class OnlineForeignKeyTest {
     void validatesRowsPreparedBeforeEnforcement(Outcome outcome) {
         try (OnlineForeignKeyFixture fixture = fixture(false)) {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
-            fixture.register();
             ForeignKeyFixture.Writer orphan = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             orphan.execute(() -> fixture.tables.insertChild(orphan.transaction, 11, 7L));
+            fixture.register();
             orphan.prepare();
             fixture.run();
             assertEquals(
@@ -344,10 +344,10 @@ class OnlineForeignKeyTest {
     void prepareDetectsKeyEnforcedAfterChecks() {
         try (OnlineForeignKeyFixture fixture = fixture(false)) {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
-            fixture.register();
             var before = fixture.db.database.pipeline().tip().catalog();
             ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             writer.execute(() -> fixture.tables.insertChild(writer.transaction, 11, 7L));
+            fixture.register();
             Changes changes = writer.transaction.state().changes();
             fixture.enforce();
             assertThrows(

@@ -139,6 +139,17 @@ class DdlDuringJobTest {
         assertEquals(true, other.value("SELECT convalidated FROM pg_constraint WHERE conname = 'fk'"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", ADD n int"})
+    void rejectsOrphanWhileIndexOfForeignKeyIsBuilt(String more) {
+        run(migration, "INSERT INTO p VALUES (10)");
+        run(migration, "ALTER TABLE t ADD CONSTRAINT t FOREIGN KEY (b) REFERENCES p" + more + SLOW);
+        fails(ErrorCode.FOREIGN_KEY_VIOLATION, other, "INSERT INTO t VALUES (11, 11)");
+        fails(ErrorCode.FOREIGN_KEY_VIOLATION, other, "UPDATE t SET b = 11 WHERE id = 9");
+        run(other, "INSERT INTO t VALUES (11, 1), (12, NULL)");
+        finishJob();
+    }
+
     @Test
     void abortOfIdleMigrationCancelsItsJob() {
         run(migration, "SET online_ddl = prefer; BEGIN; ALTER TABLE t ALTER b SET NOT NULL");

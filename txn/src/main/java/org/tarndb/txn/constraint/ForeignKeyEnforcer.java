@@ -107,7 +107,8 @@ public final class ForeignKeyEnforcer {
 
     private void trackReferences(TableDef table, byte @Nullable [] rowKey, byte @Nullable [] oldRow, byte[] newRow) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
-            if (!foreignKey.isEnforced()) {
+            // Rejecting an orphan needs no supporting index, and keeps it from failing the job that builds one.
+            if (!foreignKey.isEnforced() && foreignKey.deferrable()) {
                 continue;
             }
             ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
