@@ -490,3 +490,26 @@ SELECT name, number, later, undone FROM f;
 --> c|3|3|3
 --> d|4|4|4
 --> e|14|5|5
+
+-- USING reads a column that the statement drops, whose constraints and indexes no longer apply.
+CREATE TABLE old_row (id int PRIMARY KEY, a text DEFAULT 'x', b text, CHECK (a <> b), UNIQUE (a, b));
+CREATE INDEX ON old_row ((a || b));
+INSERT INTO old_row VALUES (1, 'one', 'p'), (2, 'one', 'q'), (3, 'three', 'r');
+--> COUNT 3
+CREATE VIEW old_a AS SELECT a, b FROM old_row;
+ALTER TABLE old_row ALTER b TYPE int USING length(a), DROP a CASCADE, ADD a int DEFAULT 7;
+SELECT * FROM old_row;
+--> 1|3|7
+--> 2|3|7
+--> 3|5|7
+ALTER TABLE old_row DROP a, ALTER a TYPE text USING a::text;
+--> ERROR 42703
+CREATE VIEW old_a AS SELECT a FROM old_row;
+ALTER TABLE old_row DROP a, ALTER b TYPE int USING a + b;
+--> ERROR 2BP01
+DROP VIEW old_a;
+ALTER TABLE old_row DROP a, ALTER b TYPE int USING a + b;
+SELECT * FROM old_row;
+--> 1|10
+--> 2|10
+--> 3|12

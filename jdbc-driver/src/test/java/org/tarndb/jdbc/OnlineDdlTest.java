@@ -246,6 +246,45 @@ class OnlineDdlTest {
         assertEquals(List.of("7.5"), column(migration, "SELECT a::text FROM t WHERE id = 1"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE big SET z = 1 WHERE id > 0",
+                "SELECT sum(z) FROM big WHERE id BETWEEN 1 AND 1000000 AND id % 2 = 2",
+                "SELECT (SELECT z FROM big WHERE id = i) FROM generate_series(1, 10001) i ORDER BY 1",
+                "UPDATE big SET z = 1 FROM generate_series(1, 10001) i WHERE id = i",
+                "UPDATE big SET z = 1 WHERE id <= 6000; UPDATE big SET z = 1 WHERE id > 6000",
+                "INSERT INTO big SELECT generate_series(1, 10001) ON CONFLICT DO NOTHING",
+                "INSERT INTO big SELECT generate_series(20001, 30001)",
+                "DELETE FROM p WHERE id = 1",
+                "DELETE FROM big WHERE id = 1; CHECK TABLE big"
+            })
+    void requireLimitsRowsUnderLock(String statements) throws SQLException {
+        run(migration, """
+                CREATE TABLE big (id int PRIMARY KEY, parent int REFERENCES p ON DELETE CASCADE);
+                INSERT INTO big SELECT generate_series(1, 10001), 1""");
+        run(migration, "SET online_ddl = require; BEGIN; ALTER TABLE big ADD z int; SAVEPOINT s");
+        String message = assertState("0A000", () -> execute(statements)).getMessage();
+        assertTrue(String.valueOf(message).startsWith("statement would block writers"), message);
+
+        run(migration, "ROLLBACK TO s");
+        execute("UPDATE big SET z = 1 WHERE id <= 100");
+        run(migration, "SET LOCAL online_ddl = prefer");
+        execute(statements);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%s", "%s ONLINE", "EXPLAIN %s", "EXPLAIN %s ONLINE", "SET online_ddl = require; %s"})
+    void rejectsIncompatibleForeignKeyTypeInEveryForm(String form) {
+        assertState("42804", () -> execute(form.formatted("ALTER TABLE p ALTER id TYPE text")));
+        assertState("42804", () -> execute(form.formatted("ALTER TABLE t ALTER parent TYPE text")));
+    }
+
+    @Test
+    void rejectsOnlineRename() {
+        assertState("0A000", () -> execute("ALTER TABLE t RENAME TO u ONLINE"));
+    }
+
     @Test
     void commitThatWaitsForCutOverCanBeCanceled() throws Exception {
         run(writer, "BEGIN; DELETE FROM t WHERE false");

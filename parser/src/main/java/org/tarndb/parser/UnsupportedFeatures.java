@@ -64,6 +64,7 @@ final class UnsupportedFeatures {
             new Feature("CYCLE (\\S+ )+SET", "the CYCLE clause"),
             new Feature("COPY \\( (INSERT|UPDATE|DELETE|MERGE)", "COPY of $1"),
             new Feature("(VALID UNTIL|CONNECTION LIMIT|IN ROLE|IN GROUP|GRANTED BY)", "$1"),
+            new Feature("(RENAME TO|SET SCHEMA) \\S+ ONLINE", "ONLINE for the instant change $1"),
             new Feature("AS EXECUTE", "CREATE TABLE AS EXECUTE"),
             new Feature("RETURNING WITH", "RETURNING WITH"),
             new Feature("(SET|,) \\w+ \\[", "assignment to a subscript"),

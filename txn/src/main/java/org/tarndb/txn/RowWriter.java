@@ -322,6 +322,7 @@ public final class RowWriter {
 
     /** Deletes the newest version of a row that is locked in the mode {@link LockMode#KEY_WRITE}. */
     public void delete(TableDef planned, byte[] key, byte[] oldRow) {
+        transaction.onRowWrite();
         TableDef table = statement.currentTable(planned);
         if (hasForeignKeys(table)) {
             foreignKeys().beforeDelete(table, key, oldRow);
@@ -423,6 +424,7 @@ public final class RowWriter {
     }
 
     private void put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
+        transaction.onRowWrite();
         check(table, key, newRow);
         checkKeyLength(table, key.length);
         if (nested != null) {

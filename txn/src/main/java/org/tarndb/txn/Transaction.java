@@ -255,6 +255,11 @@ public final class Transaction {
         return state.exclusiveObjectIds();
     }
 
+    /** Sets an action that runs for each row change, including referential actions. Its errors fail the statement. */
+    public void setWriteListener(@Nullable Runnable listener) {
+        state.setWriteListener(listener);
+    }
+
     public boolean hasWrittenRows() {
         return !state.changes().writeSet().isEmpty();
     }

@@ -116,6 +116,9 @@ public final class Upsert {
             Conflict conflict = findConflict(keys, lockCount);
             if (conflict != null) {
                 writer.check(table, table.hasPrimaryKey() ? keys.get(0).lock.key() : conflict.key, row);
+                if (!forUpdate) {
+                    transaction.onRowWrite();
+                }
                 return conflict;
             }
             if (keys.equals(locked) && holdsAll(keys)) {

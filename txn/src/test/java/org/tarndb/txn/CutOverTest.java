@@ -436,7 +436,7 @@ class CutOverTest {
         Job job = Objects.requireNonNull(db.database
                 .jobs()
                 .find(db.database.jobs().statuses().stream()
-                        .map(status -> new ObjectName("public", status.indexName()))
+                        .map(status -> new ObjectName("public", status.name()))
                         .findFirst()
                         .orElseThrow()));
         assertEquals(JobPhase.PAUSED, job.status().phase());

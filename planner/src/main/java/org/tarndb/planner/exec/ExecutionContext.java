@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec;
 
+import java.util.function.IntConsumer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,6 +51,7 @@ public final class ExecutionContext implements PooledContext {
         private final List<Runnable> sharedCleanup = new ArrayList<>();
         private @Nullable StatementScope scope;
         private @Nullable Profile profile;
+        private IntConsumer readListener = rows -> {};
         private @Nullable Reservation valueMemory;
     }
 
@@ -98,6 +100,15 @@ public final class ExecutionContext implements PooledContext {
     /** Opens a table snapshot. See {@link VersionResolver#tableSnapshot}. */
     public SnapshotTable tableSnapshot(SnapshotSource source) {
         return versions.tableSnapshot(source);
+    }
+
+    public void setReadListener(IntConsumer listener) {
+        bindings.readListener = listener;
+    }
+
+    /** Reports rows that an operator has read from a table, before any filter. Throws if they exceed a limit. */
+    public void onRowsRead(int rows) {
+        bindings.readListener.accept(rows);
     }
 
     public ReadView view() {

@@ -8,7 +8,7 @@ import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.SetConstraints;
 import org.tarndb.planner.api.JobProgress;
-import org.tarndb.planner.exec.statement.BuildListener;
+import org.tarndb.planner.exec.statement.JobStatusListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
@@ -60,17 +60,16 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
-    public BuildListener jobListener() {
+    public JobStatusListener jobListener() {
         return this::reportProgress;
     }
 
     private void reportProgress(JobStatus status) {
-
         JobStatus.Metrics metrics = status.metrics();
         JobProgress report = new JobProgress(
                 status.table().schema(),
                 status.table().name(),
-                status.indexName(),
+                status.name(),
                 status.phase().name().replace('_', ' '),
                 metrics.rowsDone(),
                 metrics.rowsTotal(),
@@ -85,7 +84,7 @@ final class CommandSession implements SessionControl {
                             ErrorCode.LISTENER_FAILED,
                             "progress listener for job \"" + report.name() + "\" failed: " + e,
                             e)
-                    .withDetail("The job continues in the background.");
+                    .withDetail("The job continues unless it belongs to a transaction.");
         }
     }
 
@@ -114,6 +113,7 @@ final class CommandSession implements SessionControl {
             if (prepared.planned().plan().operators() == null
                     && (transaction.hasWrittenRows() || !(parsed.statement() instanceof SetConstraints))) {
                 transaction.cutOver(cancellation());
+                session.executor().limitRows();
             }
             return transaction.execute(description(), cancellation(), authorized(body));
         });

@@ -139,7 +139,7 @@ public final class DefaultSession implements Session {
             return;
         }
         if (succeeded) {
-            endTransaction(transaction::commit);
+            endTransaction(() -> transaction.commit(Cancellation.never()));
         } else {
             transaction.rollback();
             afterTransaction(false);
@@ -221,8 +221,12 @@ public final class DefaultSession implements Session {
 
     @Override
     public void commit() {
+        commit(Cancellation.never());
+    }
+
+    void commit(Cancellation cancellation) {
         requireOpen();
-        endTransaction(transaction::commit);
+        endTransaction(() -> transaction.commit(cancellation));
     }
 
     private void endTransaction(Runnable commit) {

@@ -1,5 +1,10 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.PublishTables;
+import org.tarndb.parser.ast.statement.Checkpoint;
+import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.parser.ast.statement.CheckTable;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
@@ -17,25 +22,15 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.Transaction;
-import org.tarndb.txn.view.ReadView;
 
 /** The rules of {@code online_ddl} for a query or a row change in a transaction that has changed the schema. */
 final class MigrationRules {
-    /** The size up to which other tables may be scanned. Migration tools scan their history before they commit. */
-    private static final int SMALL_TABLE_ROWS = 10_000;
-
-    private final ReadView view;
-    private final Set<Long> blockedIds;
-
-    private MigrationRules(ReadView view, Set<Long> blockedIds) {
-        this.view = view;
-        this.blockedIds = blockedIds;
-    }
+    private MigrationRules() {}
 
     /**
      * Cuts over if the statement uses an object whose lock has been deferred. Other statements leave writers running.
      *
-     * @param rejectsScans whether to throw if the statement would scan a table while writers wait
+     * @param rejectsScans whether to throw if the statement would scan a whole table whose writers wait
      */
     static void apply(
             SessionTransaction session, PlannedStatement planned, boolean rejectsScans, Cancellation cancellation) {
@@ -51,10 +46,7 @@ final class MigrationRules {
                         .filter(id -> planned.catalog().table(id) != null)
                         .forEach(blocked::add);
             }
-            if (!blocked.isEmpty()) {
-                new MigrationRules(transaction.view(), blocked)
-                        .rejectScans(planned.plan().operators(), false);
-            }
+            rejectScans(planned.plan().operators(), blocked, false);
         }
         if (cutsOver) {
             transaction.cutOver(cancellation);
@@ -80,19 +72,50 @@ final class MigrationRules {
     }
 
     /** @param limited whether a LIMIT stops reading the node's rows early */
-    private void rejectScans(@Nullable Plan node, boolean limited) {
+    private static void rejectScans(@Nullable Plan node, Set<Long> blockedIds, boolean limited) {
         if (node instanceof TableScan scan) {
-            boolean isLong = scan.bounds().isAll()
-                    ? blockedIds.contains(scan.table().id())
-                            || view.statistics(scan.table()).estimate() > SMALL_TABLE_ROWS
-                    : scan.estimatedRows() > SMALL_TABLE_ROWS;
-            if (isLong && !(limited && scan.filter() == null)) {
+            if (scan.bounds().isAll() && blockedIds.contains(scan.table().id()) && !(limited && scan.filter() == null)) {
                 throw DdlCommand.wouldBlock(
                         "It scans " + scan.table().describe() + " after a schema change in the same transaction.");
             }
         } else if (node != null && !(node instanceof AsOf)) {
             boolean stops = node instanceof Limit limit ? limit.fetch() != null : limited && node instanceof Project;
-            node.inputs().forEach(input -> rejectScans(input, stops));
+            node.inputs().forEach(input -> rejectScans(input, blockedIds, stops));
+        }
+    }
+
+    /** The rows that a transaction has read and written under {@code require} while its DDL excludes writers. */
+    static final class RowLimit {
+        /** The limit for each count. It is not zero, because migration tools update their history before they commit. */
+        private static final int MAX_ROWS = 10_000;
+
+        private long read;
+        private long written;
+
+        void onRead(int rows) {
+            read += rows;
+            check(read, "reads");
+        }
+
+        void onWrite() {
+            check(++written, "writes");
+        }
+
+        private static void check(long rows, String verb) {
+            if (rows > MAX_ROWS) {
+                throw DdlCommand.wouldBlock(
+                        "The transaction " + verb + " more than " + MAX_ROWS + " rows after a schema change.");
+            }
+        }
+
+        /** Throws for a command that processes whole tables without operators, which would count the rows. */
+        static void rejectUncounted(Statement statement) {
+            if (statement instanceof CheckTable
+                    || statement instanceof Backup
+                    || statement instanceof Checkpoint
+                    || statement instanceof PublishTables) {
+                throw DdlCommand.wouldBlock("It processes whole tables after a schema change in the same transaction.");
+            }
         }
     }
 }

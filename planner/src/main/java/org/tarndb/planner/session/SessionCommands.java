@@ -116,14 +116,7 @@ final class SessionCommands {
     }
 
     void commit(Commit node) {
-        session.executor().requireNotNested();
-        try {
-            session.transaction().cutOverToCommit(control.cancellation());
-        } catch (TarnException e) {
-            session.rollback();
-            throw e;
-        }
-        session.commit();
+        session.commit(control.cancellation());
     }
 
     void rollback(Rollback node) {

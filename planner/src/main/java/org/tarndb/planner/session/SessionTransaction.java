@@ -73,6 +73,7 @@ final class SessionTransaction {
     private @Nullable Durability nextDurability;
 
     private @Nullable Transaction open;
+    private MigrationRules.@Nullable RowLimit rowLimit;
     /** The level that was requested for {@link #open}, which runs READ UNCOMMITTED as READ COMMITTED. */
     private IsolationLevel openIsolation = IsolationLevel.READ_COMMITTED;
     /** The transaction of the auto-commit statement that is currently running, if it writes. */
@@ -128,7 +129,7 @@ final class SessionTransaction {
         }
         try {
             if (isOpen()) {
-                commit();
+                commit(Cancellation.never());
             }
         } finally {
             startTime = null;
@@ -316,10 +317,23 @@ final class SessionTransaction {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Takes the deferred locks before a commit, which cannot be canceled while it waits for them. */
-    void cutOverToCommit(Cancellation cancellation) {
-        if (open != null && blockFailure == null) {
-            open.cutOverToCommit(cancellation);
+    /**
+     * Starts or stops counting rows, after the locks or the setting may have changed. Returns whether rows are counted.
+     *
+     * @param required whether {@code online_ddl} is {@code require}
+     */
+    boolean limitRows(boolean required) {
+        boolean limited = required && hasChangedSchema() && !blockedTableIds().isEmpty();
+        if (open != null && limited != (rowLimit != null)) {
+            rowLimit = limited ? new MigrationRules.RowLimit() : null;
+            open.setWriteListener(rowLimit == null ? null : rowLimit::onWrite);
+        }
+        return limited;
+    }
+
+    void onRowsRead(int rows) {
+        if (rowLimit != null) {
+            rowLimit.onRead(rows);
         }
     }
 
@@ -570,7 +584,7 @@ final class SessionTransaction {
     }
 
     /** Commits and leaves the block. Fails with {@code TRANSACTION_ABORTED} if the block was already aborted. */
-    void commit() {
+    void commit(Cancellation cancellation) {
         Transaction transaction = open;
         TarnException failure = blockFailure;
         end();
@@ -580,30 +594,35 @@ final class SessionTransaction {
         }
         try {
             if (transaction != null) {
-                commit(transaction);
+                commit(transaction, cancellation);
             }
         } finally {
             locks.releaseTransactionLocksAfter(0);
         }
     }
 
-    /** Runs the ON COMMIT actions and commits. The transaction ends even on failure. */
-    void commit(Transaction transaction) {
-        if (onCommit.isEmpty() || !transaction.hasChanges()) {
-            transaction.commit();
-            return;
-        }
+    /**
+     * Cuts over, runs the ON COMMIT actions and commits. The transaction ends even on failure.
+     *
+     * @param cancellation ends the wait for the cut-over; the commit itself cannot be canceled
+     */
+    void commit(Transaction transaction, Cancellation cancellation) {
+        boolean runsActions = !onCommit.isEmpty() && transaction.hasChanges();
         try {
-            transaction.cutOverToCommit(Cancellation.never());
-            transaction.execute("COMMIT", Cancellation.never(), scope -> {
-                TableCommands.runOnCommit(onCommit, scope);
-                return true;
-            });
+            transaction.cutOverToCommit(cancellation);
+            if (runsActions) {
+                transaction.execute("COMMIT", Cancellation.never(), scope -> {
+                    TableCommands.runOnCommit(onCommit, scope);
+                    return true;
+                });
+            }
             transaction.commit();
         } finally {
             transaction.rollback();
         }
-        onCommit.keySet().removeIf(id -> database.confirmedVersion().table(id) == null);
+        if (runsActions) {
+            onCommit.keySet().removeIf(id -> database.confirmedVersion().table(id) == null);
+        }
     }
 
     void rollback() {
@@ -622,6 +641,7 @@ final class SessionTransaction {
 
     private void end() {
         open = null;
+        rowLimit = null;
         startTime = null;
         keepSavepoints(0);
     }

@@ -102,7 +102,7 @@ final class StatementExecutor {
         this.preparer = session.preparer();
         this.access = access;
         this.readOnlyAccess = access.asReadOnly();
-        this.host = new StatementContext.Host(engine.database(), session.memory(), session::warn, Nested::new);
+        this.host = new StatementContext.Host(engine.database(), session.memory(), session::warn, transaction::onRowsRead, Nested::new);
     }
 
     Result execute(PreparedScript script, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
@@ -326,6 +326,9 @@ final class StatementExecutor {
         if (transaction.hasChangedSchema() && (plan.operators() != null || !(plan instanceof CommandPlan))) {
             applyMigrationRules(prepared, context);
         }
+        if (limitRows()) {
+            MigrationRules.RowLimit.rejectUncounted(prepared.parsed().statement());
+        }
         long limit = context == outermost && !exports ? maxRows : 0;
         if (plan instanceof QueryPlan) {
             return query(prepared, context, mode, limit);
@@ -336,7 +339,13 @@ final class StatementExecutor {
         return plan instanceof CommandPlan ? command(prepared, context) : write(prepared, context);
     }
 
+    /** See {@link SessionTransaction#limitRows}. */
+    boolean limitRows() {
+        return transaction.limitRows(settings.onlineDdl() == OnlineDdl.REQUIRE);
+    }
+
     private void applyMigrationRules(DefaultPreparedSql prepared, StatementContext context) {
+        limitRows(); // A rollback to a savepoint may have released the locks, which restarts the count.
         boolean rejectsScans = settings.onlineDdl() == OnlineDdl.REQUIRE;
         if ((rejectsScans || !transaction.current().deferredObjectIds().isEmpty())
                 && !(prepared.parsed().statement() instanceof Explain explain && !explain.analyze())) {
@@ -492,8 +501,7 @@ final class StatementExecutor {
             try {
                 R result = statement.apply(implicit);
                 if (!autoCommitSuspended) {
-                    implicit.cutOverToCommit(cancellation);
-                    transaction.commit(implicit);
+                    transaction.commit(implicit, cancellation);
                 }
                 return result;
             } catch (TarnException e) {

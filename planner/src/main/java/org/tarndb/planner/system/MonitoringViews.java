@@ -232,7 +232,7 @@ final class MonitoringViews {
                 .bigint("id", JobStatus::indexId)
                 .text("table_schema", job -> job.table().schema())
                 .text("table_name", job -> job.table().name())
-                .text("name", JobStatus::indexName)
+                .text("name", JobStatus::name)
                 .text("kind", job -> displayName(job.kind()))
                 .yesNo("is_unique", JobStatus::unique)
                 .text("phase", job -> displayName(job.phase()))
@@ -267,7 +267,7 @@ final class MonitoringViews {
     private ViewBuilder<?> jobNodes() {
         return view("tarn_job_nodes", this::listJobNodes)
                 .bigint("id", n -> n.progress.indexId())
-                .text("name", n -> n.job.indexName())
+                .text("name", n -> n.job.name())
                 .text("node", n -> nullIfEmpty(n.progress.node()))
                 .text("phase", n -> displayName(n.progress.phase()))
                 .bigint("rows_done", n -> n.progress.rowsDone())

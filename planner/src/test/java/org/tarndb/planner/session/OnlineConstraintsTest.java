@@ -330,7 +330,7 @@ class OnlineConstraintsTest {
                         "SELECT index_name FROM information_schema.indexes WHERE table_name = 't' AND is_primary = 'NO'"
                                 + " ORDER BY 1"));
         for (var status : db.database().jobs().statuses()) {
-            scheduler.background("build-" + status.indexName()).release();
+            scheduler.background("build-" + status.name()).release();
         }
         scheduler.runUntilIdle();
         all.result();
@@ -365,11 +365,11 @@ class OnlineConstraintsTest {
         client.run("CREATE INDEX x ON t (x) ONLINE NOWAIT");
         client.run("INSERT INTO t VALUES (4, 30, 4, 'd')");
         for (var status : db.database().jobs().statuses()) {
-            scheduler.background("build-" + status.indexName()).release();
+            scheduler.background("build-" + status.name()).release();
         }
         scheduler.runUntilIdle();
         for (var status : db.database().jobs().statuses()) {
-            assertEquals(JobPhase.DONE, status.phase(), () -> status.indexName() + ": " + status.error());
+            assertEquals(JobPhase.DONE, status.phase(), () -> status.name() + ": " + status.error());
         }
         assertEquals("[[c, UNIQUE], [f, FOREIGN KEY], [t_pkey, PRIMARY KEY]]", constraints());
         assertConsistent("t");

@@ -237,7 +237,7 @@ public sealed class IndexEntries permits TaskEntries {
         return false;
     }
 
-    /** Returns whether an entry can have another value than {@link #NO_VALUE}. */
+    /** Returns whether an entry can have a value other than {@link #NO_VALUE}. */
     public boolean hasValues() {
         return included != null;
     }

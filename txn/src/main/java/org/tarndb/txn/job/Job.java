@@ -309,7 +309,7 @@ public final class Job {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for build of " + describe(), e)
-                    .withDetail("The build continues in the background.");
+                    .withDetail("The job continues unless it belongs to a transaction.");
         } finally {
             waiters.remove(waiter);
         }

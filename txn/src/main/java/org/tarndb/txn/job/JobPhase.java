@@ -2,7 +2,7 @@ package org.tarndb.txn.job;
 
 /** The phase of an online build, as shown in {@code information_schema.tarn_jobs}. */
 public enum JobPhase {
-    /** Adding the index to the catalog. */
+    /** Adding the job to the catalog. */
     REGISTERING,
     /** Storing the value of a volatile default with each existing row. */
     FILLING,

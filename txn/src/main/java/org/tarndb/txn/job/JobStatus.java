@@ -19,7 +19,7 @@ import org.tarndb.storage.error.TarnException;
  */
 public record JobStatus(
         long indexId,
-        String indexName,
+        String name,
         long tableId,
         ObjectName table,
         JobKind kind,

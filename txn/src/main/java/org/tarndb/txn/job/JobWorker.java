@@ -23,8 +23,7 @@ import org.tarndb.txn.recovery.MaintenanceScheduler;
  * The body of a build's background thread. It runs the build's steps, waits for commits, retries work that was rolled
  * back, and cleans up after a failure.
  *
- * <p>In a cluster, every node runs a worker for its own copy of the index. The worker continues across changes of
- * role, and only the leader's worker activates or removes the index.
+ * <p>Each node builds its own stores. Only the leader activates, cuts over or removes the job.
  */
 final class JobWorker implements Runnable {
     private static final System.Logger LOGGER = System.getLogger(JobWorker.class.getName());
@@ -236,7 +235,7 @@ final class JobWorker implements Runnable {
         return outcome instanceof StepOutcome.Prepared prepared && awaitActivation(prepared.commit());
     }
 
-    /** Has the stores that a cut-over or a removal has left behind deleted. */
+    /** Requests a checkpoint, which deletes the unused stores. */
     private void releaseStores() {
         if (build.kind() == JobKind.ALTER_TABLE && !shutdown.isCancelled()) {
             Checkpointer checkpointer = context.checkpointer();

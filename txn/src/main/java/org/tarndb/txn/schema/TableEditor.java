@@ -170,18 +170,19 @@ final class TableEditor {
         if (deferred && using != null && using.sql() == null) {
             schema.requireBlocking("The new values of column \"" + column.name() + "\" are volatile.");
         }
-        if (deferred
-                && !keys.isEmpty()
-                && (using != null || !RowConversion.preservesValues(before.type(), column.type()))) {
-            schema.requireBlocking(
-                    "Column \"" + column.name() + "\" is part of a foreign key and may get other values.");
-        }
         keys.forEach(this::suspend);
         rewrite(
                 rows,
                 table,
                 new TableChange.Rewrite(table.layout().schemaId(), columns, table.primaryKey(), table.primaryKeyName()),
                 changed);
+        keys.forEach(this::requireCompatible);
+        if (deferred
+                && !keys.isEmpty()
+                && (using != null || !RowConversion.preservesValues(before.type(), column.type()))) {
+            schema.requireBlocking(
+                    "Column \"" + column.name() + "\" is part of a foreign key and may get other values.");
+        }
         keys.forEach(key -> restore(key, original));
     }
 
@@ -278,7 +279,6 @@ final class TableEditor {
     }
 
     private void restore(ForeignKeyReference reference, Catalog original) {
-        requireCompatible(reference);
         ForeignKeyDef key = reference.key();
         TableDef table = statement.currentTable(reference.table());
         schema.constraints().addAndValidate(table, key);

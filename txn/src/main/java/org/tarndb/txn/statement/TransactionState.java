@@ -67,6 +67,7 @@ public final class TransactionState extends ActiveTransaction {
     /** The IDs of the tables that the callers of the running statement name. */
     public LongPredicate tablesOfCallers = id -> false;
 
+    private @Nullable Runnable writeListener;
     private @Nullable SortFiles commitFiles;
 
     private @Nullable DatabaseVersion snapshot;
@@ -423,6 +424,17 @@ public final class TransactionState extends ActiveTransaction {
     public void beforeRowChange() {
         if (firstCatalog == null) {
             firstCatalog = context.pipeline.tipFor(this).catalog();
+        }
+    }
+
+    public void setWriteListener(@Nullable Runnable listener) {
+        writeListener = listener;
+    }
+
+    /** Reports a row that a statement is about to write, or that ON CONFLICT skips. */
+    public void onRowWrite() {
+        if (writeListener != null) {
+            writeListener.run();
         }
     }
 

@@ -2,6 +2,8 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.LinkedHashSet;
+import java.util.stream.Collectors;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
@@ -55,6 +57,9 @@ import org.tarndb.txn.lock.LockMode;
 
 /** Executor of one ALTER TABLE action on a locked table. */
 final class AlterTableExecutor {
+    /** The {@linkplain #pass pass} that drops the columns that a USING clause has read. */
+    private static final int LATE_DROP_PASS = 2;
+
     private final DdlContext ddl;
     private final TableDef table;
     private final ColumnDefinitions columns;
@@ -86,11 +91,16 @@ final class AlterTableExecutor {
             return;
         }
         rejectChainedConversions(node);
+        Set<AlterTableAction> lateDrops = dropsOfConversionInputs(node);
         Queue<AlterTableAction> pending = new ArrayDeque<>(node.actions().stream()
-                .sorted(Comparator.comparingInt(AlterTableExecutor::pass))
+                .sorted(Comparator.comparingInt(action -> lateDrops.contains(action) ? LATE_DROP_PASS : pass(action)))
                 .toList());
         Set<Long> usedSequences = new HashSet<>();
         for (AlterTableAction action; (action = pending.poll()) != null; ) {
+            if (action instanceof AlterTableAction.SetDataType) {
+                lateDrops.forEach(drop -> dropDependents(ddl, target.id(), (AlterTableAction.DropColumn) drop));
+                lateDrops.clear();
+            }
             SchemaObject current = Objects.requireNonNull(ddl.catalog().object(target.id()));
             if (action instanceof AlterTableAction.RenameColumn rename) {
                 renameColumn(ddl, current, rename);
@@ -120,13 +130,47 @@ final class AlterTableExecutor {
             return 1;
         }
         if (action instanceof AlterTableAction.AddColumn) {
-            return 2;
+            return 3;
         }
         return action instanceof AlterTableAction.SetNotNull
                         || (action instanceof AlterTableAction.AddConstraint add
                                 && !(add.constraint() instanceof TableConstraint.ForeignKey))
-                ? 3
-                : 4;
+                ? 4
+                : 5;
+    }
+
+    /** Returns the drops of columns that must outlast the type changes, because USING reads the old row. */
+    private static Set<AlterTableAction> dropsOfConversionInputs(AlterTable node) {
+        Set<String> read = new HashSet<>();
+        Set<String> converted = new HashSet<>();
+        for (AlterTableAction action : node.actions()) {
+            if (action instanceof AlterTableAction.SetDataType change) {
+                converted.add(change.column().text());
+                read.addAll(change.using() == null ? List.of() : RowExpressionService.columnNames(change.using()));
+            }
+        }
+        read.removeAll(converted);
+        return node.actions().stream()
+                .filter(action -> action instanceof AlterTableAction.DropColumn drop
+                        && read.contains(drop.column().text()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Drops what a column's drop will remove, so that it does not constrain the type changes that come first. */
+    private static void dropDependents(DdlContext ddl, long tableId, AlterTableAction.DropColumn drop) {
+        TableDef table = ddl.catalog().table(tableId);
+        if (table != null && table.ordinalOf(drop.column().text()) >= 0) {
+            boolean cascade = drop.behavior() == DropBehavior.CASCADE;
+            ddl.drop(
+                    ddl.catalog().dependentsOf(ObjectAddress.column(table, drop.column().text())).stream()
+                            .filter(edge -> edge.type() == Dependency.Type.AUTOMATIC
+                                    || (cascade && edge.type() == Dependency.Type.NORMAL))
+                            .map(Dependency::dependent)
+                            .filter(dependent -> dependent.kind() != ObjectKind.SEQUENCE)
+                            .distinct()
+                            .toList(),
+                    cascade);
+        }
     }
 
     /**

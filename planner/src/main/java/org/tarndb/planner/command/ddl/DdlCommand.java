@@ -101,7 +101,7 @@ public abstract class DdlCommand implements CommandPlan {
         return null;
     }
 
-    /** Returns false if the statement has to block writers, and may. */
+    /** Returns false if the caller must use the blocking form. Throws under {@code require}. */
     private boolean runProvisionally(SessionControl session) {
         boolean required = session.onlineDdl() == OnlineDdl.REQUIRE;
         String reason =

@@ -58,6 +58,7 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
         if (key == null || row == null) {
             return null;
         }
+        context.onRowsRead(1);
         RowDecoder decoder = new RowDecoder(table, this.columns);
         ColumnVector[] columns = new ColumnVector[decoder.columnCount()];
         Batch batch = Batch.of(columns, 1);

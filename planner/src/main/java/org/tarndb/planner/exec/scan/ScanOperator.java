@@ -80,6 +80,7 @@ final class ScanOperator implements Operator {
             if (count == 0) {
                 return null;
             }
+            context.onRowsRead(count);
             Batch batch = decode(count);
             if (count == blockRows) {
                 blockRows = Math.min(blockRows * growth, Batch.CAPACITY);

@@ -30,7 +30,7 @@ public interface SessionControl {
     Cancellation cancellation();
 
     /** Returns the listener for online index builds that the command waits for. */
-    BuildListener jobListener();
+    JobStatusListener jobListener();
 
     /** Returns the view that a query in this session would read now. */
     ReadView view();

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.statement;
 
+import java.util.function.IntConsumer;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.Instant;
@@ -52,6 +53,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
             Database database,
             SessionMemory memory,
             Consumer<String> warnings,
+            IntConsumer readListener,
             Function<StatementContext, NestedStatements> nesting) {}
 
     private final Host host;
@@ -180,6 +182,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
         ExecutionContext execution = new ExecutionContext(
                 view, parameters, cancellation, statementTime(), memory(), session, env().entropy(), this);
         execution.setProfile(profile);
+        execution.setReadListener(host.readListener);
         return execution;
     }
 
