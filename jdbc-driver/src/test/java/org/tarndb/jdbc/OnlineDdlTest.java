@@ -390,7 +390,9 @@ class OnlineDdlTest {
 
     private void execute(String sql) throws SQLException {
         try (Statement statement = migration.createStatement()) {
-            statement.execute(sql);
+            if (statement.execute(sql)) {
+                statement.getResultSet().next(); // A query reads its tables on demand.
+            }
         }
     }
 

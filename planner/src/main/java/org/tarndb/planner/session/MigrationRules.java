@@ -1,14 +1,15 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.PublishTables;
-import org.tarndb.parser.ast.statement.Checkpoint;
-import org.tarndb.parser.ast.statement.Backup;
-import org.tarndb.parser.ast.statement.CheckTable;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.Analyze;
+import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.parser.ast.statement.CheckTable;
+import org.tarndb.parser.ast.statement.Checkpoint;
+import org.tarndb.parser.ast.statement.PublishTables;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
@@ -74,7 +75,9 @@ final class MigrationRules {
     /** @param limited whether a LIMIT stops reading the node's rows early */
     private static void rejectScans(@Nullable Plan node, Set<Long> blockedIds, boolean limited) {
         if (node instanceof TableScan scan) {
-            if (scan.bounds().isAll() && blockedIds.contains(scan.table().id()) && !(limited && scan.filter() == null)) {
+            if (scan.bounds().isAll()
+                    && blockedIds.contains(scan.table().id())
+                    && !(limited && scan.filter() == null)) {
                 throw DdlCommand.wouldBlock(
                         "It scans " + scan.table().describe() + " after a schema change in the same transaction.");
             }
@@ -113,6 +116,7 @@ final class MigrationRules {
             if (statement instanceof CheckTable
                     || statement instanceof Backup
                     || statement instanceof Checkpoint
+                    || (statement instanceof Analyze analyze && analyze.vacuum())
                     || statement instanceof PublishTables) {
                 throw DdlCommand.wouldBlock("It processes whole tables after a schema change in the same transaction.");
             }

@@ -102,7 +102,8 @@ final class StatementExecutor {
         this.preparer = session.preparer();
         this.access = access;
         this.readOnlyAccess = access.asReadOnly();
-        this.host = new StatementContext.Host(engine.database(), session.memory(), session::warn, transaction::onRowsRead, Nested::new);
+        this.host = new StatementContext.Host(
+                engine.database(), session.memory(), session::warn, transaction::onRowsRead, Nested::new);
     }
 
     Result execute(PreparedScript script, Parameters parameters, long timeoutNanos, Cancellation cancellation) {

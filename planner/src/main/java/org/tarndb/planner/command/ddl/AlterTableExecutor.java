@@ -2,16 +2,16 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.LinkedHashSet;
-import java.util.stream.Collectors;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -162,7 +162,11 @@ final class AlterTableExecutor {
         if (table != null && table.ordinalOf(drop.column().text()) >= 0) {
             boolean cascade = drop.behavior() == DropBehavior.CASCADE;
             ddl.drop(
-                    ddl.catalog().dependentsOf(ObjectAddress.column(table, drop.column().text())).stream()
+                    ddl
+                            .catalog()
+                            .dependentsOf(
+                                    ObjectAddress.column(table, drop.column().text()))
+                            .stream()
                             .filter(edge -> edge.type() == Dependency.Type.AUTOMATIC
                                     || (cascade && edge.type() == Dependency.Type.NORMAL))
                             .map(Dependency::dependent)

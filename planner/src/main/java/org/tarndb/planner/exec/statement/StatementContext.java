@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.statement;
 
-import java.util.function.IntConsumer;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.Instant;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.BinaryCopyStream;
