@@ -320,7 +320,7 @@ final class SessionTransaction {
     /**
      * Starts or stops counting rows, after the locks or the setting may have changed. Returns whether rows are counted.
      *
-     * @param required whether {@code online_ddl} is {@code require}
+     * @param required whether the setting is {@code online_ddl = require}
      */
     boolean limitRows(boolean required) {
         boolean limited = required && hasChangedSchema() && !blockedTableIds().isEmpty();
