@@ -54,7 +54,6 @@ final class ViablePrefix {
     /** Bounds the time spent on long or highly ambiguous input. */
     private static final int MAX_STEPS = 1_000_000;
 
-    private final ATN atn;
     private final Map<Stack, Stack> stacks = new HashMap<>();
     private Set<Configuration> beforeLast = Set.of();
     private Set<Configuration> last;
@@ -68,7 +67,6 @@ final class ViablePrefix {
      * @param tokenTypes the token types without comments and whitespace, ending with EOF
      */
     ViablePrefix(ATN atn, int startRule, List<Integer> tokenTypes) {
-        this.atn = atn;
         this.last = closure(Set.of(new Configuration(atn.ruleToStartState[startRule], null)));
         while (index < tokenTypes.size() && isComplete()) {
             Set<Configuration> moved = move(last, tokenTypes.get(index));

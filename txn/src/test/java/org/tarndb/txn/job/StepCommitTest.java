@@ -65,8 +65,8 @@ class StepCommitTest {
     void registerIndex() {
         journal.start(pipeline);
         pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)), Durability.DEFAULT, null);
-        pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(INDEX)), Durability.DEFAULT, null);
         write(1, 4);
+        pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(INDEX)), Durability.DEFAULT, null);
         journal.acknowledgeAll();
     }
 
