@@ -279,6 +279,60 @@ class CutOverTest {
         assertEquals(JobPhase.DONE, job.status().phase());
     }
 
+    /** Starts a migration of both tables, and then a transaction that has written one of them. */
+    private Transaction writerDuring(Transaction migration, boolean parent) {
+        provisionally(migration, Alteration.REFERENCE_B::apply).result();
+        provisionally(migration, schema -> schema.alterTable(
+                Objects.requireNonNull(schema.latestCatalog().table(Alteration.PARENT)),
+                new TableAlteration.AddColumn(Alteration.column("X", true), null))).result();
+        Transaction writer = db.begin();
+        submit(() -> write(writer, parent)).result();
+        return writer;
+    }
+
+    private static void write(Transaction writer, boolean parent) {
+        if (parent) {
+            insert(writer, Alteration.PARENT, 20L);
+        } else {
+            insert(writer, 5, null);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void commitNeverDeadlocksWriterOfTwoTables(boolean parentFirst, boolean late) {
+        Transaction migration = db.begin();
+        Transaction writer = writerDuring(migration, parentFirst);
+        Call<?> commit = submit(migration::commit);
+        pass(late ? 100 : 0);
+        Call<?> second = submit(() -> write(writer, !parentFirst));
+        pass(50);
+        second.result();
+        assertTrue(commit.isBlocked());
+        submit(writer::commit).result();
+        commit.result();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void cutOverHoldsNoTableAfterTimeoutOrCancellation(boolean parent, boolean cancels) {
+        Transaction migration = db.begin();
+        Transaction writer = writerDuring(migration, parent);
+        migration.setLockTimeoutNanos(TimeUnit.MILLISECONDS.toNanos(100));
+        Cancellation cancellation = new Cancellation();
+        Call<?> cutOver = submit(() -> migration.cutOver(cancellation));
+        pass(cancels ? 10 : 90);
+        assertTrue(cutOver.isBlocked());
+        if (cancels) {
+            cancellation.cancel(new TarnException(ErrorCode.INTERRUPTED, "canceled"));
+        }
+        pass(10);
+        assertEquals(cancels ? ErrorCode.INTERRUPTED : ErrorCode.LOCK_TIMEOUT, codeOf(cutOver));
+        submit(() -> write(writer, !parent)).result();
+        submit(writer::commit).result();
+        submit(migration::commit).result();
+    }
+
     private static void addReferenceTo7(SchemaEditor schema) {
         TableDef table = schema.alterTable(
                 Objects.requireNonNull(schema.latestCatalog().table(TestDatabase.T)),

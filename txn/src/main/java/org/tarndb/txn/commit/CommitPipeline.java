@@ -183,7 +183,7 @@ public final class CommitPipeline implements Journal.Listener {
 
     /**
      * Acquires the commit latch until the same thread calls {@link #releaseLatch}. An index build uses this to catch up
-     * with fast writers, and holds the latch for less than a millisecond at a time.
+     * with fast writers, and usually holds the latch for less than a millisecond at a time.
      */
     public void holdLatch() {
         latch.lock();

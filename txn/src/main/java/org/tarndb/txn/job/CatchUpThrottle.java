@@ -14,6 +14,10 @@ import org.tarndb.txn.index.RowGate;
  * halve in length without throttling. Otherwise the build holds the commit latch, in short slices, for a fraction
  * {@code s = 1 - 1 / (2 * load)} of the next round. Writers can commit only in the remaining time, so the rounds halve
  * again. The number of rounds is therefore logarithmic in the initial backlog.
+ *
+ * <p>Short slices hardly slow a writer that commits rarely but much, and they do not shorten the comparison of runs
+ * after a compaction. If the rounds stop shrinking, the slices are therefore <em>stretched</em> until one covers a whole
+ * round and the installation.
  */
 final class CatchUpThrottle implements StepTree.Listener {
     /** The number of rounds after which the step is abandoned and retried with fewer rows. */
@@ -28,6 +32,11 @@ final class CatchUpThrottle implements StepTree.Listener {
     /** The increase in latch share after each failed attempt to install the step. */
     private static final int PERCENT_PER_FAILED_INSTALL = 20;
 
+    /** The number of stalled rounds that are tolerated. Each further one makes the slices four times as long. */
+    private static final int FREE_STALLS = 3;
+
+    private static final int MAX_STRETCHES = 12;
+
     private final CommitPipeline pipeline;
     private final Clock clock;
     private final JobProgress progress;
@@ -37,6 +46,10 @@ final class CatchUpThrottle implements StepTree.Listener {
 
     private int rounds;
     private int failedInstalls;
+    /** The number of rounds that were not at least a quarter shorter than all earlier ones. */
+    private int stalls;
+
+    private long shortestRoundNanos = Long.MAX_VALUE;
     private double load;
     /** The time per changed row in the fastest round. Slower rounds may have been descheduled. */
     private long nanosPerChange = Long.MAX_VALUE;
@@ -76,15 +89,31 @@ final class CatchUpThrottle implements StepTree.Listener {
     void startStep(long scanStartNanos) {
         rounds = 0;
         failedInstalls = 0;
+        stalls = 0;
+        shortestRoundNanos = Long.MAX_VALUE;
         load = 0;
         sharePercent = 0;
         roundStartNanos = scanStartNanos;
         heldNanos = 0;
     }
 
-    /** Counts a round and returns false if the step should be abandoned. */
+    /** Counts a round and returns false if the step should be abandoned. Takes the latch if slices are stretched. */
     boolean nextRound() {
+        if (isStretched() && !holding) {
+            hold();
+        }
         return rounds++ < MAX_ROUNDS;
+    }
+
+    /** Releases the latch if it is held. */
+    void endStep() {
+        if (holding) {
+            release();
+        }
+    }
+
+    private boolean isStretched() {
+        return stalls > FREE_STALLS;
     }
 
     /** Returns the percentage of the next round for which the build will hold the latch. */
@@ -94,7 +123,7 @@ final class CatchUpThrottle implements StepTree.Listener {
 
     /** Returns the fraction of this round that the build must spend working for the rounds to keep halving. */
     double minDutyCycle() {
-        return sharePercent > 0 ? 1 : Math.min(1, 2 * load);
+        return sharePercent > 0 || isStretched() ? 1 : Math.min(1, 2 * load);
     }
 
     /** Excludes time spent sleeping from the round's work time. */
@@ -113,7 +142,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         roundStartNanos = now;
         heldNanos = 0;
         idleNanos = 0;
-        switchAtNanos = now;
+        switchAtNanos = holding ? switchAtNanos : now;
         changes = 0;
         rowsProcessed = 0;
         markSkip(now);
@@ -130,7 +159,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         if (rowsProcessed++ % RowGate.CHECK_ROWS == 0) {
             recordSleep(check.applyAsLong(minDutyCycle()));
         }
-        if (sharePercent > 0 && rowsProcessed % CLOCK_INTERVAL == 0) {
+        if (isStretched() || (sharePercent > 0 && rowsProcessed % CLOCK_INTERVAL == 0)) {
             toggleLatchIfDue();
         }
     }
@@ -138,15 +167,21 @@ final class CatchUpThrottle implements StepTree.Listener {
     /** Treats the time between consecutive batches as idle, because slowing the writers would not shorten it. */
     @Override
     public void onRowsSkipped() {
-        if (holding) {
-            release();
-        }
-        recordSleep(check.applyAsLong(minDutyCycle()));
+        checkDuringSlowWork();
         long now = clock.nanoTime();
         if (rowsProcessed - rowsAtLastSkip <= MAX_ROWS_PER_SKIP) {
             idleNanos = idleAtLastSkip + now - lastSkipNanos;
         }
         markSkip(now);
+    }
+
+    private void checkDuringSlowWork() {
+        if (isStretched()) {
+            toggleLatchIfDue();
+        } else if (holding) {
+            release();
+        }
+        recordSleep(check.applyAsLong(minDutyCycle()));
     }
 
     private void markSkip(long now) {
@@ -156,13 +191,11 @@ final class CatchUpThrottle implements StepTree.Listener {
     }
 
     @Override
-    public void runUnlatched(Consumer<Runnable> work) {
-        if (holding) {
-            release();
-        }
+    public void runSlowWork(Consumer<Runnable> work) {
+        checkDuringSlowWork();
         long startNanos = clock.nanoTime();
         long idleBefore = idleNanos;
-        work.accept(() -> recordSleep(check.applyAsLong(minDutyCycle())));
+        work.accept(this::checkDuringSlowWork);
         idleNanos = idleBefore + clock.nanoTime() - startNanos;
     }
 
@@ -173,22 +206,31 @@ final class CatchUpThrottle implements StepTree.Listener {
         }
         if (holding) {
             release();
-            switchAtNanos = now + sliceNanos * (100 - sharePercent) / sharePercent;
+            switchAtNanos = now + (isStretched() ? sliceNanos : sliceNanos * (100 - sharePercent) / sharePercent);
         } else {
-            pipeline.holdLatch();
-            holding = true;
-            heldSinceNanos = clock.nanoTime();
+            hold();
             idleNanos += heldSinceNanos - now;
-            switchAtNanos = heldSinceNanos + sliceNanos;
         }
     }
 
-    /** Releases the latch if it is held and computes the latch share of the next round. */
+    private void hold() {
+        pipeline.holdLatch();
+        holding = true;
+        heldSinceNanos = clock.nanoTime();
+        switchAtNanos = heldSinceNanos + (sliceNanos << 2 * Math.min(MAX_STRETCHES, Math.max(0, stalls - FREE_STALLS)));
+    }
+
+    /** Computes the latch share of the next round. A stretched slice continues, so that the step can be installed. */
     void endRound() {
-        if (holding) {
+        if (holding && !isStretched()) {
             release();
         }
-        long workNanos = clock.nanoTime() - roundStartNanos - idleNanos;
+        long roundNanos = clock.nanoTime() - roundStartNanos;
+        if (roundNanos > shortestRoundNanos - shortestRoundNanos / 4) {
+            stalls++;
+        }
+        shortestRoundNanos = Math.min(shortestRoundNanos, roundNanos);
+        long workNanos = roundNanos - idleNanos;
         if (changes >= StepCommit.MIN_LATCHED_CHANGES) {
             nanosPerChange = Math.min(nanosPerChange, Math.max(1, workNanos / changes));
         }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import java.util.TreeMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +28,6 @@ import org.tarndb.txn.view.WriteSet;
 
 /** One attempt to lock a job's tables under rule S2 and to swap their definitions and stores. Not thread-safe. */
 final class CutOver extends LockOwner implements AutoCloseable {
-    private static final long BRIEF_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
-    private static final long MAX_BRIEF_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private final TransactionContext context;
     private final JobDef job;
     private final JobDef.Completion completion;
@@ -46,38 +44,11 @@ final class CutOver extends LockOwner implements AutoCloseable {
         return "the cut-over of " + job.target().describe();
     }
 
-    @Override
-    public boolean backsOff() {
-        return true;
-    }
-
-    /**
-     * Acquires all locks. It waits for one without limit. If another is not available soon, it releases its locks and
-     * waits for that one first, so that it neither stalls nor deadlocks the writers of the others.
-     */
+    /** Acquires all locks without causing a deadlock. */
     void lock(Cancellation cancellation) {
-        long first = job.target().id();
-        for (long briefNanos = BRIEF_WAIT_NANOS; ; briefNanos += BRIEF_WAIT_NANOS) {
-            long next = first;
-            try {
-                acquire(first, Waits.NO_DEADLINE, cancellation);
-                for (long id : completion.lockedIds()) {
-                    next = id;
-                    acquire(id, Math.min(briefNanos, MAX_BRIEF_WAIT_NANOS), cancellation);
-                }
-                return;
-            } catch (TarnException e) {
-                if (e.code() != ErrorCode.LOCK_TIMEOUT && e.code() != ErrorCode.DEADLOCK_DETECTED) {
-                    throw e;
-                }
-                close();
-                first = next;
-            }
-        }
-    }
-
-    private void acquire(long id, long timeoutNanos, Cancellation cancellation) {
-        context.locks.acquire(this, LockKey.table(id), LockMode.ACCESS_EXCLUSIVE, timeoutNanos, cancellation);
+        Map<Long, LockMode> modes = new TreeMap<>(Map.of(job.target().id(), LockMode.ACCESS_EXCLUSIVE));
+        completion.lockedIds().forEach(id -> modes.put(id, LockMode.ACCESS_EXCLUSIVE));
+        context.locks.acquireTables(this, job.target().id(), modes, Waits.NO_DEADLINE, cancellation);
     }
 
     /** Prepares the commit. The locks must be held. Throws FOREIGN_KEY_VIOLATION for the default of a new column. */

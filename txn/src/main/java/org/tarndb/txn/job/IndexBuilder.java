@@ -122,11 +122,15 @@ final class IndexBuilder {
         if (tree == null) {
             throw TarnException.internal("index load returned neither a tree nor a duplicate");
         }
+        try {
         return install(
                 state,
                 new StepTree(sortSpace.stores().space(entries), unique, BuildState.upTo(end), state.rows(), tree),
                 end,
                 scanStartNanos);
+        } finally {
+            throttle.endStep();
+        }
     }
 
     /** Counts a restart if a rollback has moved the cursor back. */

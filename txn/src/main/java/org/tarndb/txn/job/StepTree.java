@@ -141,7 +141,7 @@ final class StepTree {
         if (changed == entries) {
             return editor; // The unchanged store may belong to a version.
         }
-        listener.runUnlatched(check -> space.spill(changed, check));
+        listener.runSlowWork(check -> space.spill(changed, check));
         return changed.edit();
     }
 
@@ -175,6 +175,6 @@ final class StepTree {
         }
 
         /** Runs optional slow work, passing it a cancellation check, unless the commit latch cannot be released. */
-        default void runUnlatched(Consumer<Runnable> work) {}
+        default void runSlowWork(Consumer<Runnable> work) {}
     }
 }

@@ -43,11 +43,6 @@ public abstract class LockOwner {
         return group;
     }
 
-    /** Returns whether this owner releases its locks when a wait takes long, so that its waits cannot deadlock. */
-    public boolean backsOff() {
-        return false;
-    }
-
     /** Returns a short name. Must be thread-safe and must not block. */
     public String name() {
         return Long.toString(id);

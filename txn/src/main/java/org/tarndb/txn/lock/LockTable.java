@@ -1,5 +1,8 @@
 package org.tarndb.txn.lock;
 
+import org.tarndb.storage.error.ErrorCode;
+import java.util.Objects;
+import java.util.Map;
 import com.google.errorprone.annotations.ThreadSafe;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +28,8 @@ import org.tarndb.storage.metrics.Metrics;
 public final class LockTable {
     private static final int STRIPE_BITS = 6;
     private static final long YIELD_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long BRIEF_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+    private static final long MAX_BRIEF_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Clock clock;
     private final Waits waits;
@@ -61,7 +66,40 @@ public final class LockTable {
         // Spin first, since most locks are held briefly. Spinning never overtakes queued requests.
         if (!stripe.tryAcquire(owner, key, mode)
                 && (timeoutNanos == 0 || !waits.spin(() -> stripe.tryAcquire(owner, key, mode)))) {
-            waitFor(stripe, owner, key, mode, timeoutNanos, cancellation);
+            waitFor(owner, key, mode, timeoutNanos, deadline(timeoutNanos), false, cancellation);
+        }
+    }
+
+    /**
+     * Locks several tables, or none if it fails like {@link #acquire}. The timeout applies to the whole call.
+     *
+     * <p>Only the wait for the first table can be long. If another is not available soon, the owner releases the ones
+     * that this call has locked and waits for that one first. These locks therefore cause no deadlock.
+     */
+    public void acquireTables(
+            LockOwner owner, long firstId, Map<Long, LockMode> modes, long timeoutNanos, Cancellation cancellation) {
+        long deadlineNanos = deadline(timeoutNanos);
+        int count = owner.heldCount();
+        long next = firstId;
+        for (long briefNanos = BRIEF_WAIT_NANOS; ; briefNanos += BRIEF_WAIT_NANOS) {
+            cancellation.throwIfCancelled();
+            LockMode mode = Objects.requireNonNull(modes.get(next));
+            waitFor(owner, LockKey.table(next), mode, timeoutNanos, deadlineNanos, false, cancellation);
+            try {
+                for (Map.Entry<Long, LockMode> table : modes.entrySet()) {
+                    next = table.getKey();
+                    long nanos = Math.min(Math.min(briefNanos, MAX_BRIEF_WAIT_NANOS), remaining(deadlineNanos));
+                    waitFor(owner, LockKey.table(next), table.getValue(), timeoutNanos, deadline(nanos), true, cancellation);
+                }
+                return;
+            } catch (TarnException e) {
+                releaseAfter(owner, count);
+                boolean retries = e.code() == ErrorCode.DEADLOCK_DETECTED
+                        || (e.code() == ErrorCode.LOCK_TIMEOUT && remaining(deadlineNanos) > 0);
+                if (!retries) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -160,14 +198,14 @@ public final class LockTable {
     }
 
     private void waitFor(
-            LockStripe stripe,
             LockOwner owner,
             LockKey key,
             LockMode mode,
             long timeoutNanos,
+            long deadlineNanos,
+            boolean backsOff,
             Cancellation cancellation) {
-        long deadlineNanos = deadline(timeoutNanos);
-        WaitGraph.Wait wait = begin(stripe, owner, key, mode);
+        WaitGraph.Wait wait = begin(owner, key, mode, backsOff);
         if (wait == null) {
             return;
         }
@@ -208,17 +246,21 @@ public final class LockTable {
         waits.await(request.signal(), deadlineNanos);
     }
 
-    private WaitGraph.@Nullable Wait begin(LockStripe stripe, LockOwner owner, LockKey key, LockMode mode) {
+    private WaitGraph.@Nullable Wait begin(LockOwner owner, LockKey key, LockMode mode, boolean backsOff) {
         try {
-            return graph.begin(stripe, owner, key, mode);
+            return graph.begin(stripeOf(key), owner, key, mode, backsOff);
         } catch (WaitGraph.DeadlockException e) {
-            deadlockCount.increment();
+            deadlockCount.add(backsOff ? 0 : 1);
             throw errors.deadlock(e.cycle());
         }
     }
 
     private long deadline(long timeoutNanos) {
         return timeoutNanos >= Waits.NO_DEADLINE / 2 ? Waits.NO_DEADLINE : clock.nanoTime() + timeoutNanos;
+    }
+
+    private long remaining(long deadlineNanos) {
+        return deadlineNanos == Waits.NO_DEADLINE ? Long.MAX_VALUE : Math.max(0, deadlineNanos - clock.nanoTime());
     }
 
     /** Selects a stripe from the high bits of a Fibonacci hash, because the stripe's map uses the low bits. */

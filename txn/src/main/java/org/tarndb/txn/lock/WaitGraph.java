@@ -25,8 +25,12 @@ final class WaitGraph {
     @GuardedBy("this")
     private final Map<LockOwner, Wait> waits = new HashMap<>();
 
-    /** A queued request and the stripe that guards it. */
-    record Wait(LockStripe stripe, LockRequest request) {}
+    /**
+     * A queued request and the stripe that guards it.
+     *
+     * @param backsOff whether the owner soon gives up the wait, so that no other owner needs to fail because of it
+     */
+    record Wait(LockStripe stripe, LockRequest request, boolean backsOff) {}
 
     /**
      * Acquires the lock or registers a wait for it.
@@ -34,7 +38,7 @@ final class WaitGraph {
      * @return the wait, which must be passed to {@link #end}, or null if the lock was acquired
      * @throws DeadlockException if the wait would close a cycle; the wait is not registered
      */
-    synchronized @Nullable Wait begin(LockStripe stripe, LockOwner owner, LockKey key, LockMode mode)
+    synchronized @Nullable Wait begin(LockStripe stripe, LockOwner owner, LockKey key, LockMode mode, boolean backsOff)
             throws DeadlockException {
         LockRequest request = stripe.acquireOrEnqueue(owner, key, mode);
         if (request == null) {
@@ -42,7 +46,7 @@ final class WaitGraph {
         }
         boolean registered = false;
         try {
-            Wait wait = new Wait(stripe, request);
+            Wait wait = new Wait(stripe, request, backsOff);
             waits.put(owner.group(), wait);
             owner.setWaiting(true);
             List<LockRequest> cycle = findCycle(wait);
@@ -89,8 +93,8 @@ final class WaitGraph {
                 if (blocker.group() == start.request().owner().group()) {
                     return pathTo(wait, reachedFrom);
                 }
-                Wait next = blocker.backsOff() ? null : waits.get(blocker.group());
-                if (next != null && reachedFrom.putIfAbsent(next, wait) == null) {
+                Wait next = waits.get(blocker.group());
+                if (next != null && !next.backsOff() && reachedFrom.putIfAbsent(next, wait) == null) {
                     frontier.add(next);
                 }
             }

@@ -147,7 +147,7 @@ public final class OnlineChanges {
     /** Takes the deferred locks, and makes the transaction read the stores of its jobs. */
     public void cutOver(RunningStatement statement, boolean commits) {
         DeferredDdl deferred = transaction.deferred();
-        deferred.locks().forEach((id, mode) -> statement.lock(LockKey.table(id), mode));
+        statement.lockTables(deferred.locks());
         checkConstantKeys(statement);
         deferred.locks().forEach((id, mode) -> {
             TableDef table = statement.catalog().table(id);

@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import java.util.SortedMap;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
@@ -399,6 +400,23 @@ public final class RunningStatement {
         }
         transaction.addExclusiveTable(key.objectId());
         return true;
+    }
+
+    /** Excludes the writers of one or more tables, without making them deadlock with these locks. */
+    public void lockTables(SortedMap<Long, LockMode> modes) {
+        modes.forEach((id, mode) -> {
+            if (mode == LockMode.ACCESS_EXCLUSIVE) {
+                requireUnusedByOuter(id);
+            }
+        });
+        Cancellation combined = transaction.abortSignal().newChild();
+        try (Cancellation.Registration registration = combined.follow(cancellation)) {
+            transaction
+                    .context()
+                    .locks
+                    .acquireTables(transaction.owner(), modes.firstKey(), modes, transaction.lockTimeoutNanos(), combined);
+        }
+        modes.keySet().forEach(transaction::addExclusiveTable);
     }
 
     /** Throws OBJECT_IN_USE if an enclosing statement is using a table or has checks pending for it (rule N6). */

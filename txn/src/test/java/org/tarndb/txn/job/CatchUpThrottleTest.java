@@ -103,6 +103,34 @@ class CatchUpThrottleTest {
         assertEquals(SLICE_NANOS / CHANGE_NANOS, throttle.changesPerSlice(), "sleep time must not count as work");
     }
 
+    /** Each round takes a second, as after a compaction, and any gap in the latch lets a writer cause another one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"changes", "comparison", "spill"})
+    void holdsLatchForWholeRoundOnceRoundsStopShrinking(String work) {
+        throttle.startStep(clock.nanos);
+        int rounds = 0;
+        for (boolean behind = true; behind; rounds++) {
+            assertTrue(throttle.nextRound());
+            behind = !throttle.holdsLatch();
+            long holds = progress.latchHolds().count();
+            throttle.startRound();
+            for (int i = 0; i < 100; i++) {
+                clock.nanos += 10_000_000;
+                switch (work) {
+                    case "changes" -> throttle.onChangeApplied();
+                    case "comparison" -> throttle.onRowsSkipped();
+                    default -> throttle.runSlowWork(Runnable::run);
+                }
+            }
+            throttle.endRound();
+            behind |= progress.latchHolds().count() > holds;
+        }
+        assertTrue(rounds > 4 && rounds <= 13, "rounds: " + rounds);
+        assertTrue(throttle.holdsLatch(), "no commit may precede the installation");
+        throttle.endStep();
+        assertFalse(throttle.holdsLatch());
+    }
+
     @Test
     void usesSmallestSufficientLatchShare() {
         rounds(1);
