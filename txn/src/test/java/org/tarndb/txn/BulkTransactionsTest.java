@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.ddl.TableAlteration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -116,6 +117,18 @@ class BulkTransactionsTest {
         db.checkInvariants();
         db.checkNoLeaks();
         assertFalse(files.allFiles().toString().contains(".sort"), "temporary files remain");
+    }
+
+    @Test
+    void escalatesWithoutWaitingForMigration() {
+        Transaction migration = db.begin();
+        Transaction large = db.begin();
+        run(() -> migration.executeProvisional("ALTER", Cancellation.never(), JobSettings.DEFAULT, status -> {}, scope ->
+                scope.schema().alterTable(db.table(), new TableAlteration.AddColumn(Alteration.column("X", true), null))));
+        run(() -> insert(large, 0, 3000));
+        Call<?> commit = start(migration::commit);
+        run(large::commit);
+        commit.result();
     }
 
     /** Both transactions write their key before the job starts, so neither has locked it. */

@@ -35,7 +35,8 @@ final class CatchUpThrottle implements StepTree.Listener {
     /** The number of stalled rounds that are tolerated. Each further one makes the slices four times as long. */
     private static final int FREE_STALLS = 3;
 
-    private static final int MAX_STRETCHES = 12;
+    /** The ratio of a round to its shortest stretched slice, which limits the number of long rounds. */
+    private static final int MAX_SLICES_PER_ROUND = 64;
 
     private final CommitPipeline pipeline;
     private final Clock clock;
@@ -50,6 +51,7 @@ final class CatchUpThrottle implements StepTree.Listener {
     private int stalls;
 
     private long shortestRoundNanos = Long.MAX_VALUE;
+    private long stretchedNanos;
     private double load;
     /** The time per changed row in the fastest round. Slower rounds may have been descheduled. */
     private long nanosPerChange = Long.MAX_VALUE;
@@ -90,6 +92,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         rounds = 0;
         failedInstalls = 0;
         stalls = 0;
+        stretchedNanos = sliceNanos;
         shortestRoundNanos = Long.MAX_VALUE;
         load = 0;
         sharePercent = 0;
@@ -217,7 +220,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         pipeline.holdLatch();
         holding = true;
         heldSinceNanos = clock.nanoTime();
-        switchAtNanos = heldSinceNanos + (sliceNanos << 2 * Math.min(MAX_STRETCHES, Math.max(0, stalls - FREE_STALLS)));
+        switchAtNanos = heldSinceNanos + (isStretched() ? stretchedNanos : sliceNanos);
     }
 
     /** Computes the latch share of the next round. A stretched slice continues, so that the step can be installed. */
@@ -226,8 +229,9 @@ final class CatchUpThrottle implements StepTree.Listener {
             release();
         }
         long roundNanos = clock.nanoTime() - roundStartNanos;
-        if (roundNanos > shortestRoundNanos - shortestRoundNanos / 4) {
-            stalls++;
+        if (roundNanos > shortestRoundNanos - shortestRoundNanos / 4 && ++stalls > FREE_STALLS) {
+            stretchedNanos = Math.min(
+                    Long.MAX_VALUE / 8, Math.max(4 * stretchedNanos, roundNanos / MAX_SLICES_PER_ROUND));
         }
         shortestRoundNanos = Math.min(shortestRoundNanos, roundNanos);
         long workNanos = roundNanos - idleNanos;

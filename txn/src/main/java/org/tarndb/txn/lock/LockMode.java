@@ -6,25 +6,32 @@ package org.tarndb.txn.lock;
  */
 @SuppressWarnings("EnumOrdinal") // The ordinal is the mode's column in the conflict table.
 public enum LockMode {
-    ACCESS_SHARE(".......X"),
-    ROW_SHARE("......XX"),
-    ROW_EXCLUSIVE("....XXXX"),
-    SHARE_UPDATE_EXCLUSIVE("...XXXXX"),
-    SHARE("..XX.XXX"),
-    SHARE_ROW_EXCLUSIVE("..XXXXXX"),
-    EXCLUSIVE(".XXXXXXX"),
-    ACCESS_EXCLUSIVE("XXXXXXXX"),
+    ACCESS_SHARE(".......X" + "..."),
+    ROW_SHARE("......XX" + "..X"),
+    ROW_EXCLUSIVE("....XXXX" + "XXX"),
+    SHARE_UPDATE_EXCLUSIVE("...XXXXX" + "..."),
+    SHARE("..XX.XXX" + ".XX"),
+    SHARE_ROW_EXCLUSIVE("..XXXXXX" + "XXX"),
+    EXCLUSIVE(".XXXXXXX" + "XXX"),
+    ACCESS_EXCLUSIVE("XXXXXXXX" + "XXX"),
+
+    /** Replaces key locks. Like them, and unlike SHARE, it is compatible with SHARE UPDATE EXCLUSIVE. */
+    ESCALATED_SHARE("..X..XXX" + ".XX"),
+    /** The same variant of SHARE ROW EXCLUSIVE. */
+    ESCALATED_WRITE("..X.XXXX" + "XXX"),
+    /** The same variant of EXCLUSIVE. */
+    ESCALATED_EXCLUSIVE(".XX.XXXX" + "XXX"),
 
     /** Held briefly by a uniqueness check, which waits for the writers of a row but not for locking queries. */
-    KEY_CHECK("........" + ".....XX"),
-    FOR_KEY_SHARE("........" + "....X.X"),
-    FOR_SHARE("........" + "...XXXX"),
-    FOR_NO_KEY_UPDATE("........" + "..XXXXX"),
-    FOR_UPDATE("........" + ".XXXXXX"),
+    KEY_CHECK("..........." + ".....XX"),
+    FOR_KEY_SHARE("..........." + "....X.X"),
+    FOR_SHARE("..........." + "...XXXX"),
+    FOR_NO_KEY_UPDATE("..........." + "..XXXXX"),
+    FOR_UPDATE("..........." + ".XXXXXX"),
     /** Held for an insert, or an update that changes no key. Otherwise equal to FOR NO KEY UPDATE. */
-    WRITE("........" + "X.XXXXX"),
+    WRITE("..........." + "X.XXXXX"),
     /** Held for a deletion, or an update that changes a key. Otherwise equal to FOR UPDATE. */
-    KEY_WRITE("........" + "XXXXXXX");
+    KEY_WRITE("..........." + "XXXXXXX");
 
     private final int conflicts;
 

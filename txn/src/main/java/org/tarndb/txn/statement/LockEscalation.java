@@ -30,9 +30,9 @@ final class LockEscalation {
     /** Returns the table lock that blocks every transaction whose locks could conflict with a key lock. */
     static LockMode tableMode(LockMode keyMode) {
         return switch (keyMode) {
-            case FOR_UPDATE, KEY_WRITE -> LockMode.EXCLUSIVE; // Also blocks foreign key checks.
-            case FOR_NO_KEY_UPDATE, WRITE, EXCLUSIVE -> LockMode.SHARE_ROW_EXCLUSIVE;
-            default -> LockMode.SHARE;
+            case FOR_UPDATE, KEY_WRITE -> LockMode.ESCALATED_EXCLUSIVE; // Also blocks foreign key checks.
+            case FOR_NO_KEY_UPDATE, WRITE, EXCLUSIVE -> LockMode.ESCALATED_WRITE;
+            default -> LockMode.ESCALATED_SHARE;
         };
     }
 

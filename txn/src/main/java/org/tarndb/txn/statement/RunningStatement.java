@@ -281,7 +281,7 @@ public final class RunningStatement {
 
     /** Returns whether the transaction has escalated to a lock that excludes the table's other writers. */
     public boolean isOnlyWriter(TableDef table) {
-        return transaction.escalation().covers(table, LockMode.SHARE);
+        return transaction.escalation().covers(table, LockMode.ESCALATED_SHARE);
     }
 
     /** Locks a row or a unique key of a table, or the whole table instead if the transaction has too many locks. */

@@ -125,7 +125,7 @@ class CatchUpThrottleTest {
             throttle.endRound();
             behind |= progress.latchHolds().count() > holds;
         }
-        assertTrue(rounds > 4 && rounds <= 13, "rounds: " + rounds);
+        assertTrue(rounds > 4 && rounds <= 12, "rounds: " + rounds);
         assertTrue(throttle.holdsLatch(), "no commit may precede the installation");
         throttle.endStep();
         assertFalse(throttle.holdsLatch());

@@ -8,6 +8,7 @@ import static org.tarndb.txn.lock.LockMode.FOR_UPDATE;
 import static org.tarndb.txn.lock.LockMode.KEY_WRITE;
 import static org.tarndb.txn.lock.LockMode.WRITE;
 
+import java.util.Map;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,22 @@ class LockModeTest {
         List<String> expected = List.of("   X", "  XX", " XXX", "XXXX");
         assertEquals(expected, conflicts(List.of(FOR_KEY_SHARE, FOR_SHARE, FOR_NO_KEY_UPDATE, FOR_UPDATE)));
         assertEquals(expected, conflicts(List.of(FOR_KEY_SHARE, FOR_SHARE, WRITE, KEY_WRITE)));
+    }
+
+    @Test
+    void escalatedModesDifferOnlyInAdmittingMigrations() {
+        Map<LockMode, LockMode> plain = Map.of(
+                LockMode.ESCALATED_SHARE, LockMode.SHARE,
+                LockMode.ESCALATED_WRITE, LockMode.SHARE_ROW_EXCLUSIVE,
+                LockMode.ESCALATED_EXCLUSIVE, LockMode.EXCLUSIVE);
+        plain.forEach((escalated, mode) -> {
+            for (LockMode other : LockMode.values()) {
+                assertEquals(
+                        other == LockMode.SHARE_UPDATE_EXCLUSIVE || mode.isCompatibleWith(plain.getOrDefault(other, other)),
+                        escalated.isCompatibleWith(other),
+                        escalated + ", " + other);
+            }
+        });
     }
 
     @Test
