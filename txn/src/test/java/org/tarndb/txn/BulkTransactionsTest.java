@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.txn.ddl.TableAlteration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +19,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.Sweep;
+import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
@@ -123,8 +123,13 @@ class BulkTransactionsTest {
     void escalatesWithoutWaitingForMigration() {
         Transaction migration = db.begin();
         Transaction large = db.begin();
-        run(() -> migration.executeProvisional("ALTER", Cancellation.never(), JobSettings.DEFAULT, status -> {}, scope ->
-                scope.schema().alterTable(db.table(), new TableAlteration.AddColumn(Alteration.column("X", true), null))));
+        run(() -> migration.executeProvisional(
+                "ALTER",
+                Cancellation.never(),
+                JobSettings.DEFAULT,
+                status -> {},
+                scope -> scope.schema()
+                        .alterTable(db.table(), new TableAlteration.AddColumn(Alteration.column("X", true), null))));
         run(() -> insert(large, 0, 3000));
         Call<?> commit = start(migration::commit);
         run(large::commit);

@@ -282,9 +282,12 @@ class CutOverTest {
     /** Starts a migration of both tables, and then a transaction that has written one of them. */
     private Transaction writerDuring(Transaction migration, boolean parent) {
         provisionally(migration, Alteration.REFERENCE_B::apply).result();
-        provisionally(migration, schema -> schema.alterTable(
-                Objects.requireNonNull(schema.latestCatalog().table(Alteration.PARENT)),
-                new TableAlteration.AddColumn(Alteration.column("X", true), null))).result();
+        provisionally(
+                        migration,
+                        schema -> schema.alterTable(
+                                Objects.requireNonNull(schema.latestCatalog().table(Alteration.PARENT)),
+                                new TableAlteration.AddColumn(Alteration.column("X", true), null)))
+                .result();
         Transaction writer = db.begin();
         submit(() -> write(writer, parent)).result();
         return writer;

@@ -230,8 +230,8 @@ final class CatchUpThrottle implements StepTree.Listener {
         }
         long roundNanos = clock.nanoTime() - roundStartNanos;
         if (roundNanos > shortestRoundNanos - shortestRoundNanos / 4 && ++stalls > FREE_STALLS) {
-            stretchedNanos = Math.min(
-                    Long.MAX_VALUE / 8, Math.max(4 * stretchedNanos, roundNanos / MAX_SLICES_PER_ROUND));
+            stretchedNanos =
+                    Math.min(Long.MAX_VALUE / 8, Math.max(4 * stretchedNanos, roundNanos / MAX_SLICES_PER_ROUND));
         }
         shortestRoundNanos = Math.min(shortestRoundNanos, roundNanos);
         long workNanos = roundNanos - idleNanos;

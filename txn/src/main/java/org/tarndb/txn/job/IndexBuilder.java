@@ -123,11 +123,11 @@ final class IndexBuilder {
             throw TarnException.internal("index load returned neither a tree nor a duplicate");
         }
         try {
-        return install(
-                state,
-                new StepTree(sortSpace.stores().space(entries), unique, BuildState.upTo(end), state.rows(), tree),
-                end,
-                scanStartNanos);
+            return install(
+                    state,
+                    new StepTree(sortSpace.stores().space(entries), unique, BuildState.upTo(end), state.rows(), tree),
+                    end,
+                    scanStartNanos);
         } finally {
             throttle.endStep();
         }

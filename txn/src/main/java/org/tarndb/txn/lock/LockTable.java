@@ -1,11 +1,10 @@
 package org.tarndb.txn.lock;
 
-import org.tarndb.storage.error.ErrorCode;
-import java.util.Objects;
-import java.util.Map;
 import com.google.errorprone.annotations.ThreadSafe;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
@@ -15,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.metrics.Metrics;
 
@@ -89,7 +89,14 @@ public final class LockTable {
                 for (Map.Entry<Long, LockMode> table : modes.entrySet()) {
                     next = table.getKey();
                     long nanos = Math.min(Math.min(briefNanos, MAX_BRIEF_WAIT_NANOS), remaining(deadlineNanos));
-                    waitFor(owner, LockKey.table(next), table.getValue(), timeoutNanos, deadline(nanos), true, cancellation);
+                    waitFor(
+                            owner,
+                            LockKey.table(next),
+                            table.getValue(),
+                            timeoutNanos,
+                            deadline(nanos),
+                            true,
+                            cancellation);
                 }
                 return;
             } catch (TarnException e) {

@@ -1,8 +1,8 @@
 package org.tarndb.txn.statement;
 
-import java.util.SortedMap;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
+import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -429,7 +429,8 @@ public final class RunningStatement {
             transaction
                     .context()
                     .locks
-                    .acquireTables(transaction.owner(), modes.firstKey(), modes, transaction.lockTimeoutNanos(), combined);
+                    .acquireTables(
+                            transaction.owner(), modes.firstKey(), modes, transaction.lockTimeoutNanos(), combined);
         }
         modes.keySet().forEach(transaction::addExclusiveTable);
     }

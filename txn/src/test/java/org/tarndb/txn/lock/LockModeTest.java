@@ -8,8 +8,8 @@ import static org.tarndb.txn.lock.LockMode.FOR_UPDATE;
 import static org.tarndb.txn.lock.LockMode.KEY_WRITE;
 import static org.tarndb.txn.lock.LockMode.WRITE;
 
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +38,8 @@ class LockModeTest {
         plain.forEach((escalated, mode) -> {
             for (LockMode other : LockMode.values()) {
                 assertEquals(
-                        other == LockMode.SHARE_UPDATE_EXCLUSIVE || mode.isCompatibleWith(plain.getOrDefault(other, other)),
+                        other == LockMode.SHARE_UPDATE_EXCLUSIVE
+                                || mode.isCompatibleWith(plain.getOrDefault(other, other)),
                         escalated.isCompatibleWith(other),
                         escalated + ", " + other);
             }
