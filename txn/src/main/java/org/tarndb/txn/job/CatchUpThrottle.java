@@ -16,8 +16,8 @@ import org.tarndb.txn.index.RowGate;
  * again. The number of rounds is therefore logarithmic in the initial backlog.
  *
  * <p>Short slices hardly slow a writer that commits rarely but much, and they do not shorten the comparison of runs
- * after a compaction. If the rounds stop shrinking, the slices are therefore <em>stretched</em> until one covers a whole
- * round and the installation.
+ * after a compaction. If the rounds stop shrinking, the slices are therefore <em>stretched</em> until one covers a
+ * whole round and the installation.
  */
 final class CatchUpThrottle implements StepTree.Listener {
     /** The number of rounds after which the step is abandoned and retried with fewer rows. */
