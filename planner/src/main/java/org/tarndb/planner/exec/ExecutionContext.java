@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
@@ -50,6 +51,7 @@ public final class ExecutionContext implements PooledContext {
         private final List<Runnable> sharedCleanup = new ArrayList<>();
         private @Nullable StatementScope scope;
         private @Nullable Profile profile;
+        private IntConsumer readListener = rows -> {};
         private @Nullable Reservation valueMemory;
     }
 
@@ -98,6 +100,15 @@ public final class ExecutionContext implements PooledContext {
     /** Opens a table snapshot. See {@link VersionResolver#tableSnapshot}. */
     public SnapshotTable tableSnapshot(SnapshotSource source) {
         return versions.tableSnapshot(source);
+    }
+
+    public void setReadListener(IntConsumer listener) {
+        bindings.readListener = listener;
+    }
+
+    /** Reports rows that an operator has read from a table, before any filter. Throws if they exceed a limit. */
+    public void onRowsRead(int rows) {
+        bindings.readListener.accept(rows);
     }
 
     public ReadView view() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.BinaryCopyStream;
@@ -52,6 +53,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
             Database database,
             SessionMemory memory,
             Consumer<String> warnings,
+            IntConsumer readListener,
             Function<StatementContext, NestedStatements> nesting) {}
 
     private final Host host;
@@ -180,6 +182,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
         ExecutionContext execution = new ExecutionContext(
                 view, parameters, cancellation, statementTime(), memory(), session, env().entropy(), this);
         execution.setProfile(profile);
+        execution.setReadListener(host.readListener);
         return execution;
     }
 
