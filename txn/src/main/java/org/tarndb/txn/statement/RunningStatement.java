@@ -2,6 +2,7 @@ package org.tarndb.txn.statement;
 
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
+import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -280,7 +281,7 @@ public final class RunningStatement {
 
     /** Returns whether the transaction has escalated to a lock that excludes the table's other writers. */
     public boolean isOnlyWriter(TableDef table) {
-        return transaction.escalation().covers(table, LockMode.SHARE);
+        return transaction.escalation().covers(table, LockMode.ESCALATED_SHARE);
     }
 
     /** Locks a row or a unique key of a table, or the whole table instead if the transaction has too many locks. */
@@ -414,6 +415,24 @@ public final class RunningStatement {
         }
         transaction.addExclusiveTable(key.objectId());
         return true;
+    }
+
+    /** Excludes the writers of one or more tables, without making them deadlock with these locks. */
+    public void lockTables(SortedMap<Long, LockMode> modes) {
+        modes.forEach((id, mode) -> {
+            if (mode == LockMode.ACCESS_EXCLUSIVE) {
+                requireUnusedByOuter(id);
+            }
+        });
+        Cancellation combined = transaction.abortSignal().newChild();
+        try (Cancellation.Registration registration = combined.follow(cancellation)) {
+            transaction
+                    .context()
+                    .locks
+                    .acquireTables(
+                            transaction.owner(), modes.firstKey(), modes, transaction.lockTimeoutNanos(), combined);
+        }
+        modes.keySet().forEach(transaction::addExclusiveTable);
     }
 
     /** Throws OBJECT_IN_USE if an enclosing statement is using a table or has checks pending for it (rule N6). */
