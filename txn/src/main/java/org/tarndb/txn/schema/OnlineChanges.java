@@ -28,7 +28,6 @@ import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.Jobs;
-import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.DeferredDdl;
@@ -149,7 +148,7 @@ public final class OnlineChanges {
     /** Takes the deferred locks, and makes the transaction read the stores of its jobs. */
     public void cutOver(RunningStatement statement, boolean commits) {
         DeferredDdl deferred = transaction.deferred();
-        deferred.locks().forEach((id, mode) -> statement.lock(LockKey.table(id), mode));
+        statement.lockTables(deferred.locks());
         checkConstantKeys(statement);
         deferred.locks().forEach((id, mode) -> {
             TableDef table = statement.catalog().table(id);
