@@ -19,6 +19,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.Sweep;
+import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
@@ -116,6 +117,23 @@ class BulkTransactionsTest {
         db.checkInvariants();
         db.checkNoLeaks();
         assertFalse(files.allFiles().toString().contains(".sort"), "temporary files remain");
+    }
+
+    @Test
+    void escalatesWithoutWaitingForMigration() {
+        Transaction migration = db.begin();
+        Transaction large = db.begin();
+        run(() -> migration.executeProvisional(
+                "ALTER",
+                Cancellation.never(),
+                JobSettings.DEFAULT,
+                status -> {},
+                scope -> scope.schema()
+                        .alterTable(db.table(), new TableAlteration.AddColumn(Alteration.column("X", true), null))));
+        run(() -> insert(large, 0, 3000));
+        Call<?> commit = start(migration::commit);
+        run(large::commit);
+        commit.result();
     }
 
     /** Both transactions write their key before the job starts, so neither has locked it. */
