@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -334,6 +336,47 @@ class CutOverTest {
         submit(() -> write(writer, !parent)).result();
         submit(writer::commit).result();
         submit(migration::commit).result();
+    }
+
+    @Test
+    void commitSucceedsAmongContinuousWritersInOppositeOrders() {
+        Transaction migration = db.begin();
+        submit(writerDuring(migration, true)::rollback).result();
+        AtomicBoolean stop = new AtomicBoolean();
+        List<Call<?>> writers = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            List<ObjectName> order = i % 2 == 0
+                    ? List.of(Alteration.PARENT, TestDatabase.T)
+                    : List.of(TestDatabase.T, Alteration.PARENT);
+            long key = 100 + i;
+            writers.add(submit(() -> {
+                while (!stop.get()) {
+                    Transaction writer = db.begin();
+                    for (ObjectName table : order) {
+                        insert(writer, table, key);
+                        sleep(10);
+                    }
+                    writer.rollback();
+                }
+            }));
+            pass(5);
+        }
+        Call<?> commit = submit(migration::commit);
+        pass(1000);
+        boolean committed = commit.isDone();
+        stop.set(true);
+        pass(1000);
+        writers.forEach(Call::result);
+        commit.result();
+        assertTrue(committed);
+    }
+
+    private void sleep(long millis) {
+        try {
+            db.scheduler.await(new Signal(), db.scheduler.deadlineAfter(TimeUnit.MILLISECONDS.toNanos(millis)));
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private static void addReferenceTo7(SchemaEditor schema) {

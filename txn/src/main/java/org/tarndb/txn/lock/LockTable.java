@@ -5,6 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
@@ -12,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -29,16 +33,20 @@ public final class LockTable {
     private static final int STRIPE_BITS = 6;
     private static final long YIELD_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long BRIEF_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
-    private static final long MAX_BRIEF_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int FIRST_GATED_ATTEMPT = 3;
 
     private final Clock clock;
     private final Waits waits;
     private final LockErrors errors;
     private final LockStripe[] stripes;
     private final WaitGraph graph = new WaitGraph();
+    private final Queue<Gate> gates = new ConcurrentLinkedQueue<>();
     private final LongAdder waitCount = new LongAdder();
     private final LongAdder waitNanos = new LongAdder();
     private final LongAdder deadlockCount = new LongAdder();
+
+    /** Briefly delays requests for some tables, except by the owners that already hold one of them. */
+    private record Gate(LockOwner group, Set<Long> tableIds) {}
 
     /**
      * Creates an empty lock table.
@@ -62,6 +70,12 @@ public final class LockTable {
      */
     public void acquire(LockOwner owner, LockKey key, LockMode mode, long timeoutNanos, Cancellation cancellation) {
         cancellation.throwIfCancelled();
+        if (isGated(owner, key)) {
+            long deadlineNanos = deadline(timeoutNanos);
+            awaitGate(owner, key, deadlineNanos, cancellation);
+            waitFor(owner, key, mode, timeoutNanos, deadlineNanos, false, cancellation);
+            return;
+        }
         LockStripe stripe = stripeOf(key);
         // Spin first, since most locks are held briefly. Spinning never overtakes queued requests.
         if (!stripe.tryAcquire(owner, key, mode)
@@ -75,28 +89,35 @@ public final class LockTable {
      *
      * <p>Only the wait for the first table can be long. If another is not available soon, the owner releases the ones
      * that this call has locked and waits for that one first. These locks therefore cause no deadlock.
+     *
+     * <p>Writers that use the tables in opposite orders could defeat every attempt. From the third on, a {@link Gate}
+     * therefore keeps out new writers while the present ones finish.
      */
     public void acquireTables(
             LockOwner owner, long firstId, Map<Long, LockMode> modes, long timeoutNanos, Cancellation cancellation) {
         long deadlineNanos = deadline(timeoutNanos);
         int count = owner.heldCount();
+        Gate gate = new Gate(owner.group(), Set.copyOf(modes.keySet()));
         long next = firstId;
-        for (long briefNanos = BRIEF_WAIT_NANOS; ; briefNanos += BRIEF_WAIT_NANOS) {
+        for (int attempt = 1; ; attempt++) {
             cancellation.throwIfCancelled();
-            LockMode mode = Objects.requireNonNull(modes.get(next));
-            waitFor(owner, LockKey.table(next), mode, timeoutNanos, deadlineNanos, false, cancellation);
+            LockMode firstMode = Objects.requireNonNull(modes.get(next));
+            waitFor(owner, LockKey.table(next), firstMode, timeoutNanos, deadlineNanos, false, cancellation);
+            long briefDeadlineNanos = deadline(Math.min(attempt * BRIEF_WAIT_NANOS, remaining(deadlineNanos)));
             try {
-                for (Map.Entry<Long, LockMode> table : modes.entrySet()) {
-                    next = table.getKey();
-                    long nanos = Math.min(Math.min(briefNanos, MAX_BRIEF_WAIT_NANOS), remaining(deadlineNanos));
-                    waitFor(
-                            owner,
-                            LockKey.table(next),
-                            table.getValue(),
-                            timeoutNanos,
-                            deadline(nanos),
-                            true,
-                            cancellation);
+                // The first pass only waits for the present holders of each table, and holds no other meanwhile.
+                for (boolean drains : attempt < FIRST_GATED_ATTEMPT ? List.of(false) : List.of(true, false)) {
+                    if (drains) {
+                        gates.add(gate);
+                    }
+                    for (Map.Entry<Long, LockMode> table : modes.entrySet()) {
+                        if (drains) {
+                            releaseAfter(owner, count);
+                        }
+                        next = table.getKey();
+                        LockMode mode = table.getValue();
+                        waitFor(owner, LockKey.table(next), mode, timeoutNanos, briefDeadlineNanos, true, cancellation);
+                    }
                 }
                 return;
             } catch (TarnException e) {
@@ -106,7 +127,30 @@ public final class LockTable {
                 if (!retries) {
                     throw e;
                 }
+            } finally {
+                gates.remove(gate);
             }
+        }
+    }
+
+    private boolean isGated(LockOwner owner, LockKey key) {
+        return key.kind() == LockKey.Kind.TABLE
+                && !gates.isEmpty()
+                && gates.stream()
+                        .anyMatch(gate -> gate.group() != owner.group()
+                                && gate.tableIds().contains(key.objectId())
+                                && gate.tableIds().stream()
+                                        .noneMatch(id -> holds(owner, LockKey.table(id), LockMode.ACCESS_SHARE)));
+    }
+
+    private void awaitGate(LockOwner owner, LockKey key, long deadlineNanos, Cancellation cancellation) {
+        try {
+            while (isGated(owner, key) && remaining(deadlineNanos) > 0) {
+                waits.await(new Signal(), deadline(Math.min(YIELD_POLL_NANOS, remaining(deadlineNanos))));
+                cancellation.throwIfCancelled();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // The wait for the lock reports it.
         }
     }
 
@@ -131,7 +175,7 @@ public final class LockTable {
 
     /** Acquires or upgrades a lock if that is possible without waiting, and returns whether it succeeded. */
     public boolean tryAcquire(LockOwner owner, LockKey key, LockMode mode) {
-        return stripeOf(key).tryAcquire(owner, key, mode);
+        return !isGated(owner, key) && stripeOf(key).tryAcquire(owner, key, mode);
     }
 
     /**
