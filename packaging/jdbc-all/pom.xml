@@ -203,7 +203,7 @@
             <include>**/SqlScriptTest.java</include>
           </includes>
           <!-- The scripts run once, on the LSM engine, which uses every library that the memory engine does. -->
-          <excludedGroups>memory-engine</excludedGroups>
+          <excludedGroups>memory-engine | ${test.excluded.groups}</excludedGroups>
           <workingDirectory>${project.basedir}/../../jdbc-driver</workingDirectory>
         </configuration>
       </plugin>

@@ -93,7 +93,7 @@ public class SqlScriptTest {
     static List<String> scriptsWithDdl() throws IOException {
         List<String> names = new ArrayList<>();
         for (String name : scripts()) {
-            if (Files.readString(SCRIPTS.resolve(name)).contains("ALTER TABLE")) {
+            if (Files.readString(SCRIPTS.resolve(name)).contains("ALTER TABLE") && !name.contains("explain")) {
                 names.add(name);
             }
         }

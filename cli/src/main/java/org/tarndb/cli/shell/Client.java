@@ -136,6 +136,9 @@ final class Client implements AutoCloseable {
 
     private void printWarnings(@Nullable SQLWarning first) {
         for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
+            if (driver.isProgress(warning)) {
+                continue;
+            }
             output.notice((SUCCESSFUL_COMPLETION.equals(warning.getSQLState()) ? "NOTICE: " : "WARNING: ")
                     + warning.getMessage());
         }

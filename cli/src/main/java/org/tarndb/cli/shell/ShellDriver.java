@@ -5,6 +5,7 @@ import java.io.Reader;
 import java.io.Writer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ServiceLoader;
 import org.tarndb.cli.shell.output.Progress;
@@ -54,6 +55,11 @@ public interface ShellDriver {
 
     /** Returns the progress of any index build that the statement's next execution waits for. */
     Progress.Source watchJob(Statement statement) throws SQLException;
+
+    /** Returns whether a notice only repeats the progress of a job. */
+    default boolean isProgress(SQLWarning notice) {
+        return false;
+    }
 
     /** Cancels a running statement from another thread. */
     default void cancel(Statement statement) throws SQLException {

@@ -200,6 +200,11 @@ public final class RemoteDriver implements ShellDriver {
         };
     }
 
+    @Override
+    public boolean isProgress(SQLWarning notice) {
+        return PROGRESS.matcher(String.valueOf(notice.getMessage())).matches();
+    }
+
     /** Cancels through the connection, which also reaches COPY and the fetching of rows. */
     @Override
     public void cancel(Statement statement) throws SQLException {
