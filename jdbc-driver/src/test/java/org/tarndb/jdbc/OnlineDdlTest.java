@@ -130,7 +130,8 @@ class OnlineDdlTest {
         run(writer, "COMMIT");
         statement.get();
 
-        String method = blockReads() > locking ? "blocking" : locking > start ? "online" : "instant";
+        // A cut-over reads one block to find out whether the table is empty.
+        String method = blockReads() > locking + 1 ? "blocking" : locking > start ? "online" : "instant";
         String writers = method.equals("blocking")
                 ? "wait during the work and until the transaction ends"
                 : !waits
