@@ -71,14 +71,14 @@ public final class Database implements AutoCloseable {
      * @param journal a journal that has not been started, or null
      */
     public static Database withJournal(
-            String name, Env env, DatabaseOptions options, JobOptions buildOptions, @Nullable Journal journal) {
+            String name, Env env, DatabaseOptions options, JobOptions jobOptions, @Nullable Journal journal) {
         return new Database(
-                DatabaseRuntime.startInMemory(name, env, options, buildOptions, journal, DatabaseVersion.empty()));
+                DatabaseRuntime.startInMemory(name, env, options, jobOptions, journal, DatabaseVersion.empty()));
     }
 
     /**
      * Creates an independent in-memory copy of the newest confirmed version of this in-memory database. The trees are
-     * shared, so the cost depends only on the size of the catalog. Unfinished builds start over in the copy. Publications
+     * shared, so the cost depends only on the size of the catalog. Unfinished jobs start over in the copy. Publications
      * are omitted, because both databases would write to the same location.
      */
     public Database fork(String name, DatabaseOptions options) {
@@ -104,8 +104,8 @@ public final class Database implements AutoCloseable {
         return open(directory, env, options, JobOptions.DEFAULT);
     }
 
-    static Database open(Path directory, Env env, DatabaseOptions options, JobOptions buildOptions) {
-        return open(directory, env, options, buildOptions, null);
+    static Database open(Path directory, Env env, DatabaseOptions options, JobOptions jobOptions) {
+        return open(directory, env, options, jobOptions, null);
     }
 
     /**
@@ -118,7 +118,7 @@ public final class Database implements AutoCloseable {
     }
 
     static Database open(
-            Path directory, Env env, DatabaseOptions options, JobOptions buildOptions, @Nullable ReplicatedLog log) {
+            Path directory, Env env, DatabaseOptions options, JobOptions jobOptions, @Nullable ReplicatedLog log) {
         int members = log == null ? 0 : log.storedMemberCount();
         RecoveredDatabase recovered = members == 0
                 ? RecoveredDatabase.open(env, directory, options.storage())
@@ -126,8 +126,8 @@ public final class Database implements AutoCloseable {
         try {
             return new Database(
                     log != null
-                            ? DatabaseRuntime.startReplica(recovered, env, options, buildOptions, log)
-                            : DatabaseRuntime.startWriter(recovered, env, options, buildOptions));
+                            ? DatabaseRuntime.startReplica(recovered, env, options, jobOptions, log)
+                            : DatabaseRuntime.startWriter(recovered, env, options, jobOptions));
         } catch (RuntimeException | Error e) {
             recovered.close();
             throw e;
@@ -164,7 +164,7 @@ public final class Database implements AutoCloseable {
      * @param evaluator evaluates CHECK constraints and column defaults
      */
     public Transaction begin(IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
-        return new Transaction(runtime.context, runtime.builds, isolation, readOnly, evaluator);
+        return new Transaction(runtime.context, runtime.jobs, isolation, readOnly, evaluator);
     }
 
     /**
@@ -305,9 +305,9 @@ public final class Database implements AutoCloseable {
         return new SessionMemory(runtime.memory, runtime.context.sorts.files());
     }
 
-    /** Returns the manager of online index builds. */
+    /** Returns the manager of online jobs. */
     public Jobs jobs() {
-        return runtime.builds;
+        return runtime.jobs;
     }
 
     /** Returns the counters and gauges. */
@@ -398,7 +398,7 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Aborts active transactions, waits for prepared commits, and releases the directory. Unfinished index builds
+     * Aborts active transactions, waits for prepared commits, and releases the directory. Unfinished jobs
      * resume when the database is reopened. Idempotent.
      *
      * @throws TarnException if the last journal records could not be made durable; the directory is still released

@@ -25,13 +25,13 @@ final class DatabaseMetrics {
                 "jobs.active",
                 "jobs",
                 "Running online jobs",
-                () -> runningBuilds(runtime).count());
+                () -> runningJobs(runtime).count());
         metrics.gauge(
                 "jobs.remaining",
                 "rows",
                 "Rows that online jobs have yet to scan",
-                () -> runningBuilds(runtime)
-                        .mapToLong(build -> Math.max(0, build.rowsTotal() - build.rowsDone()))
+                () -> runningJobs(runtime)
+                        .mapToLong(job -> Math.max(0, job.rowsTotal() - job.rowsDone()))
                         .sum());
         runtime.context.locks.registerMetrics(metrics);
         if (runtime.journal != null) {
@@ -62,7 +62,7 @@ final class DatabaseMetrics {
         metrics.gauge("journal.size", Metrics.BYTES, "Size of the journal files", journal::sizeBytes);
     }
 
-    private static Stream<JobStatus> runningBuilds(DatabaseRuntime runtime) {
-        return runtime.builds.statuses().stream().filter(build -> !build.isEnded());
+    private static Stream<JobStatus> runningJobs(DatabaseRuntime runtime) {
+        return runtime.jobs.statuses().stream().filter(job -> !job.isEnded());
     }
 }

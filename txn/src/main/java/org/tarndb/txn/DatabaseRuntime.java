@@ -62,7 +62,7 @@ final class DatabaseRuntime {
     final VersionHistory history;
     final CommitPipeline pipeline;
     final TransactionContext context;
-    final Jobs builds;
+    final Jobs jobs;
     final PublicationService publications;
 
     final @Nullable Journal journal;
@@ -86,7 +86,7 @@ final class DatabaseRuntime {
             String name,
             Env env,
             DatabaseOptions options,
-            JobOptions buildOptions,
+            JobOptions jobOptions,
             @Nullable Journal journal,
             @Nullable RecoveredDatabase stored,
             DatabaseVersion template,
@@ -165,7 +165,7 @@ final class DatabaseRuntime {
                 history,
                 scheduler,
                 checkpointer == null ? null : checkpointer.throttle());
-        this.builds = new Jobs(new JobContext(context, buildOptions, checkpointer, peers), running);
+        this.jobs = new Jobs(new JobContext(context, jobOptions, checkpointer, peers), running);
         this.replica = journal instanceof ReplicatedJournal replicated
                 ? new Replica(
                         context,
@@ -179,7 +179,7 @@ final class DatabaseRuntime {
         } else {
             TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
         }
-        builds.resumeAll();
+        jobs.resumeAll();
         startPublications();
     }
 
@@ -201,7 +201,7 @@ final class DatabaseRuntime {
                 stores));
     }
 
-    /** Holds the commit latch, because a resumed build may be reporting a newer version at the same time. */
+    /** Holds the commit latch, because a resumed job may be reporting a newer version at the same time. */
     private void startPublications() {
         pipeline.holdLatch();
         try {
@@ -217,10 +217,10 @@ final class DatabaseRuntime {
             String name,
             Env env,
             DatabaseOptions options,
-            JobOptions buildOptions,
+            JobOptions jobOptions,
             @Nullable Journal journal,
             DatabaseVersion template) {
-        return new DatabaseRuntime(name, env, options, buildOptions, journal, null, template, 1);
+        return new DatabaseRuntime(name, env, options, jobOptions, journal, null, template, 1);
     }
 
     /**
@@ -228,7 +228,7 @@ final class DatabaseRuntime {
      * and resumes background work. On success the runtime owns the directory lock.
      */
     static DatabaseRuntime startWriter(
-            RecoveredDatabase stored, Env env, DatabaseOptions options, JobOptions buildOptions) {
+            RecoveredDatabase stored, Env env, DatabaseOptions options, JobOptions jobOptions) {
         DatabaseFiles files = stored.files();
         Recovery.RecoveredState recovered = stored.recovered();
         LogPosition position = recovered.state().position();
@@ -251,7 +251,7 @@ final class DatabaseRuntime {
                 files.directory().toString(),
                 env,
                 options,
-                buildOptions,
+                jobOptions,
                 journal,
                 stored,
                 DatabaseVersion.empty(),
@@ -260,13 +260,13 @@ final class DatabaseRuntime {
 
     /** Starts a recovered database as a follower. On success the runtime owns the log and the directory lock. */
     static DatabaseRuntime startReplica(
-            RecoveredDatabase stored, Env env, DatabaseOptions options, JobOptions buildOptions, ReplicatedLog log) {
+            RecoveredDatabase stored, Env env, DatabaseOptions options, JobOptions jobOptions, ReplicatedLog log) {
         stored.checkpoints().removeLeftovers();
         DatabaseRuntime runtime = new DatabaseRuntime(
                 stored.files().directory().toString(),
                 env,
                 options,
-                buildOptions,
+                jobOptions,
                 new ReplicatedJournal(log, stored.checkpoints()),
                 stored,
                 DatabaseVersion.empty(),
@@ -291,7 +291,7 @@ final class DatabaseRuntime {
         }
         boolean journalHealthy = (replica == null ? pipeline.writeError() : replica.failure()) == null;
         try {
-            builds.close();
+            jobs.close();
             publications.close();
             context.sequences.releaseBlocks();
             TarnException reason = new TarnException(ErrorCode.DATABASE_CLOSED, "database \"" + name + "\" is closed");

@@ -265,7 +265,7 @@ class AlterTableTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void buildSurvivesAddedAndDroppedColumns(int stepsBefore) {
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         db.load(1, 10, 2, 20, 3, 30, 4, 40, 5, 50, 6, 60);
         Job build = db.startBuild("I", true);
         ManualBuild steps = new ManualBuild(db, new ObjectName("public", "I"), JobOptions.DEFAULT.withStepRows(2));
@@ -315,7 +315,7 @@ class AlterTableTest {
     /** The write set is large enough to be applied outside the commit latch, and uses a layout that the tip lacks. */
     @Test
     void largeTransactionAltersAndWritesDuringBuild() {
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         db.load(1, 10);
         db.startBuild("I", true);
         Transaction large = db.begin();
@@ -330,7 +330,7 @@ class AlterTableTest {
 
     @Test
     void dropColumnConflictsWithBuildOnThatColumn() {
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         db.load(1, 10);
         TableDef before = db.table();
         Transaction drop = db.begin();
@@ -363,7 +363,7 @@ class AlterTableTest {
 
     @Test
     void restartsDropColumnIfBuildStartsDuringTheStatement() {
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         db.load(1, 10);
         Transaction drop = db.begin();
         List<Job> builds = new ArrayList<>();
@@ -392,11 +392,11 @@ class AlterTableTest {
 
     @Test
     void droppingTheColumnCancelsTheBuild() {
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         db.load(1, 10, 2, 20, 3, 30);
         Job build = db.startBuild("I", false);
         commitAlteration(DROP_B_CASCADE);
-        db.scheduler.background("tarn-build-I").proceed();
+        db.scheduler.background("tarn-job-I").proceed();
         db.scheduler.runUntilIdle();
         assertTrue(build.isEnded());
         assertEquals("[[1], [2], [3]]", rows());

@@ -38,7 +38,7 @@ import org.tarndb.txn.job.JobWait;
 class BuildControlTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final JobSettings ONE_ROW_PER_SECOND = JobSettings.DEFAULT.withMaxRowsPerSecond(1);
-    private static final Predicate<String> BUILD_THREADS = name -> name.contains("tarn-build");
+    private static final Predicate<String> BUILD_THREADS = name -> name.contains("tarn-job");
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
 
@@ -89,7 +89,7 @@ class BuildControlTest {
     }
 
     private static void finish(TestDatabase db, Job build) {
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         db.scheduler.runUntilIdle();
         assertEquals(JobPhase.DONE, build.status().phase(), () -> build.status().toString());
     }
@@ -193,7 +193,7 @@ class BuildControlTest {
         alter(db, build, settings);
         if (!crash) {
             Call<?> close = db.scheduler.actor("close").submit(db.database::close);
-            db.scheduler.background("tarn-build").release();
+            db.scheduler.background("tarn-job").release();
             db.scheduler.runUntilIdle();
             close.result();
         }
@@ -238,7 +238,7 @@ class BuildControlTest {
             alter(db, build, ONE_ROW_PER_SECOND.withPaused(true));
             db.scheduler.runUntilIdle();
         } else if (stage == Stage.NOT_STARTED) {
-            db.scheduler.background("tarn-build").release();
+            db.scheduler.background("tarn-job").release();
         }
         closeAndFinish(db, new TreeMap<>(Map.of(1L, 10L, 2L, 20L, 3L, 30L)));
     }
@@ -315,7 +315,7 @@ class BuildControlTest {
             } else {
                 writer.failJournalWrite();
             }
-            fixture.db.scheduler.background("tarn-build").release();
+            fixture.db.scheduler.background("tarn-job").release();
             fixture.confirmAll();
             fixture.confirmAll();
             assertEquals(
@@ -374,7 +374,7 @@ class BuildControlTest {
             assertEquals(
                     ErrorCode.OUTCOME_UNKNOWN,
                     create.failure(TarnException.class).code());
-            fixture.db.scheduler.background("tarn-build").release();
+            fixture.db.scheduler.background("tarn-job").release();
             fixture.confirmAll();
             fixture.confirmAll();
             assertEquals(
@@ -399,7 +399,7 @@ class BuildControlTest {
                 reports.add(status.phase() + " " + status.rowsDone());
             });
         });
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         db.scheduler.runUntilIdle();
         for (int i = 0; i < 3; i++) {
             db.scheduler.advance(SECOND);

@@ -63,7 +63,7 @@ final class BuildFixture implements AutoCloseable {
     BuildFixture(JobOptions options, long... pairs) {
         db = new TestDatabase(1, options);
         pin = db.database.stores().pin();
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         manualBuild = new ManualBuild(db, INDEX, options);
         if (pairs.length > 0) {
             db.load(pairs);
@@ -258,7 +258,7 @@ final class BuildFixture implements AutoCloseable {
     void runBuild() {
         db.scheduler.runUntilIdle();
         if (isRegistered()) {
-            Actor thread = db.scheduler.background("tarn-build");
+            Actor thread = db.scheduler.background("tarn-job");
             thread.release();
             db.scheduler.runUntilIdle();
         }

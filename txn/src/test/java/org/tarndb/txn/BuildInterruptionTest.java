@@ -82,7 +82,7 @@ class BuildInterruptionTest {
                 files,
                 DatabaseOptions.defaults(),
                 JobOptions.DEFAULT,
-                name -> held && name.startsWith("tarn-build"));
+                name -> held && name.startsWith("tarn-job"));
     }
 
     static Stream<Arguments> cases() {
@@ -215,7 +215,7 @@ class BuildInterruptionTest {
         Actor thread = thread(db);
         boolean[] stopped = {false};
         db.onClock = () -> {
-            if (Thread.currentThread().getName().startsWith("tarn-build")
+            if (Thread.currentThread().getName().startsWith("tarn-job")
                     && !stopped[0]
                     && condition.test(build.status())) {
                 stopped[0] = true;
@@ -256,7 +256,7 @@ class BuildInterruptionTest {
     }
 
     private static Actor thread(TestDatabase db) {
-        return db.scheduler.background("tarn-build");
+        return db.scheduler.background("tarn-job");
     }
 
     // Applying the event

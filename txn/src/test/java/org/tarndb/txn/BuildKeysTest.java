@@ -71,13 +71,13 @@ class BuildKeysTest {
     @MethodSource("keys")
     void buildsIndexForEachKeyDefinition(List<IndexColumn> columns) {
         loadWithNull();
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         Job build = start("I", columns, true);
         Transaction before = db.begin();
         db.update(before, 4, null);
         db.delete(before, 5);
         Call<?> commit = db.scheduler.actor("before").call(before::commit);
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         db.scheduler.runUntilIdle();
         db.checkInvariants();
         Transaction after = db.begin();
@@ -98,7 +98,7 @@ class BuildKeysTest {
     @Test
     void runsConcurrentBuildsOnSameTable() {
         loadWithNull();
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         Job first = start("I", List.of(new IndexColumn(1, false, false)), true);
         Job second = start("J", List.of(new IndexColumn(1, true, true)), false);
         Job canceled = start("K", List.of(new IndexColumn(1, false, false)), true);
@@ -107,7 +107,7 @@ class BuildKeysTest {
         db.insert(transaction, 0, 5L);
         Call<?> commit = db.scheduler.actor("T").call(transaction::commit);
         for (String name : List.of("I", "J", "K")) {
-            db.scheduler.background("tarn-build-" + name).release();
+            db.scheduler.background("tarn-job-" + name).release();
         }
         db.scheduler.runUntilIdle();
         db.checkInvariants();
@@ -142,7 +142,7 @@ class BuildKeysTest {
                                 List.of())));
         db.run("commit", ddl::commit);
         insert(table, 1L, 2L, 3L, null, null);
-        db.scheduler.holdFutureActors(thread -> thread.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(thread -> thread.startsWith("tarn-job"));
         Job[] build = new Job[1];
         db.run(
                 "register",
@@ -150,7 +150,7 @@ class BuildKeysTest {
                         .jobs()
                         .start(table, new IndexSpec("I", List.of(new IndexColumn(0, false, false)), true, false)));
         insert(table, 4L, null);
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         acknowledge();
         assertEquals(JobPhase.DONE, build[0].status().phase());
         assertEquals(7, db.database.confirmed().table(table).count());

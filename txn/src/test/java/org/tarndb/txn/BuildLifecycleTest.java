@@ -259,7 +259,7 @@ class BuildLifecycleTest {
             } else {
                 writer.failJournalWrite();
             }
-            Actor thread = fixture.db.scheduler.background("tarn-build-I");
+            Actor thread = fixture.db.scheduler.background("tarn-job-I");
             for (int i = 0; i < 10 && !fixture.build().isEnded(); i++) {
                 fixture.confirmAll();
                 thread.release();
@@ -277,7 +277,7 @@ class BuildLifecycleTest {
                 adding.failure(TarnException.class);
             }
             fixture.db.scheduler.holdFutureActors(name -> false);
-            fixture.db.scheduler.background("tarn-build").release();
+            fixture.db.scheduler.background("tarn-job").release();
             do {
                 fixture.confirmAll();
             } while (!fixture.db.journal.pendingCsns().isEmpty());

@@ -164,7 +164,7 @@ class BuildMixedWorkloadTest {
                     files,
                     TestStorage.forSeed(seed).options().withLockTimeout(Duration.ofDays(1)),
                     JobOptions.DEFAULT.withStepRows(2));
-            db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+            db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
             for (int i = 0; i < WRITERS; i++) {
                 sessions.add(new Session("W" + i));
             }
@@ -458,7 +458,7 @@ class BuildMixedWorkloadTest {
             /** Advances time by a second and runs the build thread until it blocks. */
             private void run() {
                 db.scheduler.advance(Duration.ofSeconds(1).toNanos());
-                db.scheduler.background("tarn-build-" + name.name()).proceed();
+                db.scheduler.background("tarn-job-" + name.name()).proceed();
             }
 
             void resume() {

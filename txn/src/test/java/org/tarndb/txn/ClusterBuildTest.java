@@ -48,7 +48,7 @@ class ClusterBuildTest {
 
     @BeforeEach
     void load() {
-        cluster.nodes.forEach(node -> node.db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build")));
+        cluster.nodes.forEach(node -> node.db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job")));
         cluster.write((db, transaction) -> LongStream.rangeClosed(1, 6).forEach(a -> db.insert(transaction, a, a)));
     }
 
@@ -78,7 +78,7 @@ class ClusterBuildTest {
             scheduler.runUntilIdle();
             scheduler.holdFutureActors(name -> false);
             if (node(index).db.database.jobs().statuses().stream().anyMatch(status -> !status.isEnded())) {
-                scheduler.background("tarn-build").release();
+                scheduler.background("tarn-job").release();
             }
             scheduler.runUntilIdle();
         }
@@ -311,13 +311,13 @@ class ClusterBuildTest {
     void reindexReachesLaggingNode() {
         start();
         finish(true);
-        node(2).db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        node(2).db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         TestDatabase db = node(0).db;
         node(0).client(() -> db.database
                 .jobs()
                 .startReindex(db.table(), db.table().indexes().get(0), new TreeMap<>(), Cancellation.never()));
         cluster.replicate();
-        Actor lagging = node(2).db.scheduler.background("tarn-build");
+        Actor lagging = node(2).db.scheduler.background("tarn-job");
         cluster.settle();
         assertEquals(JobPhase.DONE, status(1).phase());
         lagging.release();

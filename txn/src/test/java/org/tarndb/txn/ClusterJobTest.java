@@ -261,7 +261,7 @@ class ClusterJobTest {
     }
 
     private static void holdJobs(Node node) {
-        node.db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        node.db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
     }
 
     @Test
@@ -278,8 +278,8 @@ class ClusterJobTest {
 
             cluster.nodes.forEach(node -> node.db.scheduler.holdFutureActors(name -> false));
             Node slow = cluster.nodes.get(2);
-            Actor slowJob = slow.db.scheduler.background("tarn-build");
-            cluster.nodes.get(1).db.scheduler.background("tarn-build").release();
+            Actor slowJob = slow.db.scheduler.background("tarn-job");
+            cluster.nodes.get(1).db.scheduler.background("tarn-job").release();
             for (int i = 0; i < 40; i++) {
                 insert();
                 round();

@@ -39,7 +39,7 @@ class ComputedIndexAlterationsTest {
 
     @BeforeEach
     void load() {
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         db.load(1, 10, 2, 20, 3, 30);
     }
 
@@ -90,7 +90,7 @@ class ComputedIndexAlterationsTest {
     }
 
     private void finishBuild() {
-        db.scheduler.background("tarn-build-I").release();
+        db.scheduler.background("tarn-job-I").release();
         db.scheduler.runUntilIdle();
         while (!db.journal.pendingCsns().isEmpty()) {
             db.journal.acknowledgeAll();

@@ -51,7 +51,7 @@ class LsmBuildTest {
     private TestDatabase open() {
         DatabaseOptions options =
                 DatabaseOptions.defaults().withStorage(new StorageOptions(engine, MEMTABLE_BYTES, 64 << 10));
-        return TestDatabase.onFiles(1, files, options, STEPS, name -> name.startsWith("tarn-build"));
+        return TestDatabase.onFiles(1, files, options, STEPS, name -> name.startsWith("tarn-job"));
     }
 
     @AfterEach
@@ -94,7 +94,7 @@ class LsmBuildTest {
 
     private JobStatus runBuild() {
         Job build = build();
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         db.scheduler.runUntilIdle();
         return build.status();
     }
@@ -229,7 +229,7 @@ class LsmBuildTest {
                 files,
                 DatabaseOptions.defaults().withStorage(new StorageOptions(engine, 16 << 20, 0)),
                 STEPS,
-                name -> name.startsWith("tarn-build"));
+                name -> name.startsWith("tarn-job"));
         load();
         Transaction early = db.begin();
         LongStream.range(0, ROWS).forEach(a -> db.insert(early, ROWS + a, a));
@@ -344,7 +344,7 @@ class LsmBuildTest {
         db.close();
         DatabaseOptions options = DatabaseOptions.defaults().withStorage(new StorageOptions(engine, 4 << 10, 0));
         db = TestDatabase.onFiles(
-                1, files.kill(), options, STEPS.withStepRows(100), name -> name.startsWith("tarn-build"));
+                1, files.kill(), options, STEPS.withStepRows(100), name -> name.startsWith("tarn-job"));
         db.startBuild("I", false);
         Actor checkpointer = db.scheduler.background("tarn-checkpoint");
         checkpointer.hold();
@@ -365,7 +365,7 @@ class LsmBuildTest {
         load();
         db.close();
         db = TestDatabase.onFiles(
-                1, files.kill(), DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> name.startsWith("tarn-build"));
+                1, files.kill(), DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> name.startsWith("tarn-job"));
         Job build = db.startBuild("I", false);
         db.run("limit", () -> build.alter(settings -> settings.withMaxRowsPerSecond(1_200), Cancellation.never()));
         runBuild();

@@ -110,14 +110,14 @@ final class ModelBuild {
 
     private void runThread() {
         if (build != null) {
-            Actor thread = db.scheduler.background("tarn-build");
+            Actor thread = db.scheduler.background("tarn-job");
             thread.proceed();
         }
     }
 
     void releaseThread() {
         if (build != null) {
-            db.scheduler.background("tarn-build").release();
+            db.scheduler.background("tarn-job").release();
         }
     }
 

@@ -33,7 +33,7 @@ final class ModelRun {
     private static final int TRANSACTIONS = 4;
     private static final int KEYS = 6;
     private static final Predicate<String> HELD_THREADS =
-            name -> name.startsWith("tarn-build") || name.startsWith("tarn journal") || name.equals("tarn-checkpoint");
+            name -> name.startsWith("tarn-job") || name.startsWith("tarn journal") || name.equals("tarn-checkpoint");
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
     private static final List<SyncPolicy> POLICIES =
             List.of(SyncPolicy.SYNC, SyncPolicy.SYNC, SyncPolicy.OFF, SyncPolicy.interval(LOCK_TIMEOUT.toNanos() / 2));

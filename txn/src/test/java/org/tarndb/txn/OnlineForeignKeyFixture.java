@@ -37,7 +37,7 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
 
     OnlineForeignKeyFixture(ForeignKeyFixture.KeyOptions key, TestDatabase db) {
         this.db = db;
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         tables = ForeignKeyFixture.withoutKey(key, db);
     }
 
@@ -81,7 +81,7 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
 
     /** Runs the build thread until it blocks. */
     void run() {
-        Actor thread = db.scheduler.background("tarn-build");
+        Actor thread = db.scheduler.background("tarn-job");
         thread.proceed();
         tables.settle();
     }

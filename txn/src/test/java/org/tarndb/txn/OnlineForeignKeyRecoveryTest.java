@@ -33,7 +33,7 @@ class OnlineForeignKeyRecoveryTest {
                 files,
                 DatabaseOptions.defaults(),
                 JobOptions.DEFAULT,
-                name -> heldBuilds && name.startsWith("tarn-build"));
+                name -> heldBuilds && name.startsWith("tarn-job"));
     }
 
     private static ForeignKeyFixture tables(TestDatabase db) {
@@ -88,7 +88,7 @@ class OnlineForeignKeyRecoveryTest {
         if (reached == ForeignKeyState.ACTIVE) {
             for (int i = 0; i < 10 && state(db) != reached; i++) {
                 db.scheduler.runUntilIdle();
-                db.scheduler.background("tarn-build").proceed();
+                db.scheduler.background("tarn-job").proceed();
             }
         }
         assertEquals(reached, state(db));
@@ -97,7 +97,7 @@ class OnlineForeignKeyRecoveryTest {
             files = files.crash(7);
         } else {
             Call<?> closing = db.scheduler.actor("close").call(db.database::close);
-            db.scheduler.background("tarn-build").release();
+            db.scheduler.background("tarn-job").release();
             db.scheduler.runUntilIdle();
             closing.result();
             db.close();

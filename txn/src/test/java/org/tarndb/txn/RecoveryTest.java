@@ -38,7 +38,7 @@ import org.tarndb.txn.job.ManualBuild;
  */
 class RecoveryTest {
     private static final JobOptions ONE_ROW_STEPS = JobOptions.DEFAULT.withStepRows(1);
-    private static final Predicate<String> BUILD_THREADS = name -> name.startsWith("tarn-build");
+    private static final Predicate<String> BUILD_THREADS = name -> name.startsWith("tarn-job");
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
 
@@ -101,7 +101,7 @@ class RecoveryTest {
         db = crashAndOpen(db, BUILD_THREADS);
         Job build = runningBuild(db);
         assertEquals(Set.of(), db.entries("I"), "steps are not persisted");
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         db.scheduler.runUntilIdle();
         assertEquals(JobPhase.DONE, build.status().phase());
         assertEquals(Set.of("(11, 1)", "(20, 2)", "(30, 3)", "(5, 0)"), db.entries("I"));
@@ -131,7 +131,7 @@ class RecoveryTest {
         db.load(1, 10);
         db.startBuild("I", true);
         Call<?> checkpoint = db.scheduler.actor("checkpoint").submit(db.database::checkpoint);
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         db.scheduler.runUntilIdle();
         checkpoint.result();
         assertEquals(Set.of("(10, 1)"), db.entries("I"));
@@ -183,11 +183,11 @@ class RecoveryTest {
         db.load(1, 7, 2, 7);
         Job canceled = db.startBuild("I", false);
         canceled.cancel("test request");
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         db.scheduler.runUntilIdle();
         assertEquals(JobPhase.CANCELED, canceled.status().phase());
         Job failed = db.startBuild("J", true);
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         db.scheduler.runUntilIdle();
         assertEquals(JobPhase.FAILED, failed.status().phase());
         db = crashAndOpen(db, name -> false);
@@ -225,7 +225,7 @@ class RecoveryTest {
         db = crashAndOpen(db, BUILD_THREADS);
         db.load(3, 30);
         assertEquals(COMPLETE, manualBuild(db).step());
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         close(db);
         db = open();
         db.scheduler.runUntilIdle();
@@ -252,7 +252,7 @@ class RecoveryTest {
         Call<?> commit = db.scheduler.actor("commit").call(prepared::commit);
         assertTrue(commit.isBlocked());
         Call<?> closing = db.scheduler.actor("close").submit(db.database::close);
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         db.scheduler.background("tarn journal").release();
         db.scheduler.runUntilIdle();
         closing.result();
@@ -314,7 +314,7 @@ class RecoveryTest {
             db.database.close();
             return Thread.interrupted();
         });
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         db.scheduler.runUntilIdle();
         assertTrue(closing.result(), "the interrupt status is preserved");
         db.close();

@@ -47,7 +47,7 @@ class ReindexTest {
     private TestDatabase db = new TestDatabase(1, ONE_ROW_STEPS);
 
     private void createIndexedTable(boolean unique, long... pairs) {
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         db.load(pairs);
         commit(transaction -> transaction.execute(
                 "CREATE INDEX",
@@ -122,7 +122,7 @@ class ReindexTest {
 
     /** Runs the build thread until it blocks. */
     private void runBuild() {
-        Actor thread = db.scheduler.background("tarn-build");
+        Actor thread = db.scheduler.background("tarn-job");
         thread.proceed();
         db.scheduler.runUntilIdle();
     }
@@ -304,9 +304,9 @@ class ReindexTest {
         createIndexedTable(true, 1, 10, 2, 20, 3, 30);
         corrupt(entries -> entries.remove(entry(20, 2)));
         Job reindex = start();
-        Actor first = db.scheduler.background("tarn-build");
+        Actor first = db.scheduler.background("tarn-job");
         Job other = db.startBuild("K", false);
-        Actor second = db.scheduler.background("tarn-build");
+        Actor second = db.scheduler.background("tarn-job");
         for (long i = 0; i < 20 && !(reindex.isEnded() && other.isEnded()); i++) {
             (i % 2 == 0 ? first : second).proceed();
             long key = 100 + i;
@@ -357,7 +357,7 @@ class ReindexTest {
         SimulatedFileSystem files = new SimulatedFileSystem();
         db.close();
         db = TestDatabase.onFiles(
-                1, files, DatabaseOptions.defaults(), ONE_ROW_STEPS, name -> name.startsWith("tarn-build"));
+                1, files, DatabaseOptions.defaults(), ONE_ROW_STEPS, name -> name.startsWith("tarn-job"));
         createIndexedTable(true, 1, 10, 2, 20);
         start();
         for (int i = 0; i < turns; i++) {

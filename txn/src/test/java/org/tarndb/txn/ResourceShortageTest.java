@@ -109,11 +109,11 @@ class ResourceShortageTest {
     @Test
     void indexBuildFinishesAfterSpaceIsFreed() {
         TestDatabase db = TestDatabase.onFiles(
-                1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> name.startsWith("tarn-build"));
+                1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> name.startsWith("tarn-job"));
         db.load(1, 1);
         Job build = db.startBuild("I", true);
         fillDisk();
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         settle(db);
         assertFalse(build.isEnded());
         files.clearFaults();

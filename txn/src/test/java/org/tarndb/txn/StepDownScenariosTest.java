@@ -64,7 +64,7 @@ class StepDownScenariosTest {
     private static void stepDownDuringBuild(SimulatedCluster cluster, String[] transactions, int surviving) {
         Node leader = cluster.leader();
         TestDatabase db = leader.db;
-        db.scheduler.holdFutureActors(thread -> thread.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(thread -> thread.startsWith("tarn-job"));
         leader.client(() -> db.database.jobs().start(db.table(), TestDatabase.indexOnB("I", true)));
         cluster.replicate();
         new ManualBuild(db, BuildFixture.INDEX, ONE_ROW_STEPS).step();
@@ -77,7 +77,7 @@ class StepDownScenariosTest {
             }
         }
         db.scheduler.holdFutureActors(thread -> false);
-        db.scheduler.background("tarn-build-I").release();
+        db.scheduler.background("tarn-job-I").release();
         db.scheduler.runUntilIdle();
         db.checkInvariants();
         leader.stepDown();

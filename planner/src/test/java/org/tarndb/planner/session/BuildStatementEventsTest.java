@@ -174,10 +174,10 @@ class BuildStatementEventsTest {
 
     /** Registers the build, then starts a prepared commit that the build has to wait for. */
     private Call<?> blockBehindUndecidedCommit(Stage stage) {
-        scheduler.holdFutureActors(name -> name.startsWith("tarn-build")); // Its hints would reject the duplicate.
+        scheduler.holdFutureActors(name -> name.startsWith("tarn-job")); // Its hints would reject the duplicate.
         Call<?> create = create(" WITH (max_rows_per_second = 1)");
         prepare(stage == Stage.ACTIVATING ? "INSERT INTO t VALUES (2000, 1)" : "INSERT INTO t VALUES (2000, 10)");
-        scheduler.background("tarn-build").release();
+        scheduler.background("tarn-job").release();
         removeRateLimit = scheduler
                 .actor("alter")
                 .submit(() -> db.connect().run("ALTER JOB i SET (max_rows_per_second = DEFAULT)"));

@@ -69,7 +69,7 @@ class IndexKindsModelTest {
 
         Run(long seed, boolean primaryKey) {
             random = new Random(seed);
-            scheduler.holdFutureActors(thread -> thread.startsWith("tarn-build"));
+            scheduler.holdFutureActors(thread -> thread.startsWith("tarn-job"));
             for (String table : List.of("a", "b")) {
                 client.run("CREATE TABLE " + table + " (id INT" + (primaryKey ? " PRIMARY KEY" : "")
                         + ", name VARCHAR(5), status VARCHAR(5), n INT)");
@@ -252,7 +252,7 @@ class IndexKindsModelTest {
                 IndexDef index = index(kind);
                 if (index != null && !index.isActive()) {
                     events.add("builds " + kind.name);
-                    scheduler.background("tarn-build-" + kind.name).release();
+                    scheduler.background("tarn-job-" + kind.name).release();
                     scheduler.runUntilIdle();
                 }
             }

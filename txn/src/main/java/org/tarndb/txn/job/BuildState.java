@@ -13,9 +13,9 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 
-/** The table, index entries and build cursor of a build in one database version. */
+/** The table, index entries and build cursor of an index in one database version. */
 record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVersion, IndexVersion index) {
-    /** Returns the build's state in {@code version}, or null if that version does not contain the index. */
+    /** Returns the state of an index in {@code version}, or null if that version does not contain it. */
     static @Nullable BuildState find(DatabaseVersion version, IndexDef index) {
         TableDef table = version.catalog().table(index.tableId());
         TableVersion tableVersion = version.table(index.tableId());

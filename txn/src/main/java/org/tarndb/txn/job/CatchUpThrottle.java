@@ -7,11 +7,11 @@ import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.index.RowGate;
 
 /**
- * A throttle that slows writers just enough for a build to catch up with them. Not thread-safe.
+ * A throttle that slows writers just enough for a job to catch up with them. Not thread-safe.
  *
  * <p>Each catch-up round applies the changes committed during the previous round. Its <em>load</em> is the time needed
  * to apply the changes divided by the time that writers had to produce them. With a load of at most 1/2, the rounds
- * halve in length without throttling. Otherwise the build holds the commit latch, in short slices, for a fraction
+ * halve in length without throttling. Otherwise the job holds the commit latch, in short slices, for a fraction
  * {@code s = 1 - 1 / (2 * load)} of the next round. Writers can commit only in the remaining time, so the rounds halve
  * again. The number of rounds is therefore logarithmic in the initial backlog.
  *
@@ -42,7 +42,7 @@ final class CatchUpThrottle implements StepTree.Listener {
     private final Clock clock;
     private final JobProgress progress;
     private final long sliceNanos;
-    /** The build's {@link JobPacer#check(double)} method. */
+    /** The job's {@link JobPacer#check(double)} method. */
     private final DoubleToLongFunction check;
 
     private int rounds;
@@ -119,12 +119,12 @@ final class CatchUpThrottle implements StepTree.Listener {
         return stalls > FREE_STALLS;
     }
 
-    /** Returns the percentage of the next round for which the build will hold the latch. */
+    /** Returns the percentage of the next round for which the job will hold the latch. */
     int sharePercent() {
         return sharePercent;
     }
 
-    /** Returns the fraction of this round that the build must spend working for the rounds to keep halving. */
+    /** Returns the fraction of this round that the job must spend working for the rounds to keep halving. */
     double minDutyCycle() {
         return sharePercent > 0 || isStretched() ? 1 : Math.min(1, 2 * load);
     }

@@ -255,8 +255,8 @@ final class IndexBuilder {
     }
 
     /**
-     * Determines the outcome of a step that found conflicting rows in {@code state}. The build fails only if the rows
-     * are confirmed and unchanged in the tip. If they are merely prepared, the build must wait for their outcome.
+     * Determines the outcome of a step that found conflicting rows in {@code state}. The job fails only if the rows
+     * are confirmed and unchanged in the tip. If they are merely prepared, the job must wait for their outcome.
      */
     private StepOutcome resolveConflict(BuildState state, Conflict conflict) {
         BuildState tip = BuildState.find(pipeline.tip(), index);

@@ -31,9 +31,9 @@ import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.status.TransactionId;
 
-/** A handle for monitoring and controlling a running or finished online build. Thread-safe. */
+/** A handle for monitoring and controlling a running or finished online job. Thread-safe. */
 public final class Job {
-    /** Bounds the wait for the cleanup of a build, which can queue behind an unconfirmed commit indefinitely. */
+    /** Bounds the wait for the cleanup of a job, which can queue behind an unconfirmed commit indefinitely. */
     private static final long REMOVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final CommitPipeline pipeline;
@@ -57,7 +57,7 @@ public final class Job {
     private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
 
     private volatile @Nullable Runnable endAction;
-    /** The last milestone at which the build thread woke the waiting threads. */
+    /** The last milestone at which the job thread woke the waiting threads. */
     private @Nullable Milestone milestone;
 
     /** The index options that {@link #follow} last applied. */
@@ -150,7 +150,7 @@ public final class Job {
         return cancellation;
     }
 
-    /** Sets the action to run when the build ends. Must be called before the build thread starts. */
+    /** Sets the action to run when the job ends. Must be called before the job thread starts. */
     void setEndAction(Runnable action) {
         endAction = action;
     }
@@ -164,7 +164,7 @@ public final class Job {
     }
 
     /**
-     * Waits uninterruptibly for the build to end, preserving the thread's interrupt status.
+     * Waits uninterruptibly for the job to end, preserving the thread's interrupt status.
      *
      * @param deadlineNanos the deadline as a {@link Clock#nanoTime} value
      * @return false if the deadline passed first
@@ -173,12 +173,12 @@ public final class Job {
         return waits.awaitUninterruptibly(ended, deadlineNanos);
     }
 
-    /** Returns whether the build has succeeded, failed or been canceled. */
+    /** Returns whether the job has succeeded, failed or been canceled. */
     public boolean isEnded() {
         return ended.isSet();
     }
 
-    /** Returns the current status. Briefly takes the commit latch if the build is waiting for a commit. */
+    /** Returns the current status. Briefly takes the commit latch if the job is waiting for a commit. */
     public JobStatus status() {
         DatabaseVersion confirmed = pipeline.confirmed();
         TableDef current = confirmed.catalog().table(table.id());
@@ -261,12 +261,12 @@ public final class Job {
     }
 
     /**
-     * Waits until the index or foreign key is active.
+     * Waits until the job has taken effect.
      *
-     * @param waitCancellation cancels the wait but not the build
-     * @throws TarnException the build's error, such as {@code UNIQUE_VIOLATION}, {@code FOREIGN_KEY_VIOLATION},
+     * @param waitCancellation cancels the wait but not the job
+     * @throws TarnException the job's error, such as {@code UNIQUE_VIOLATION}, {@code FOREIGN_KEY_VIOLATION},
      *     {@code INDEX_CORRUPTED} or {@code INDEX_BUILD_CANCELED}; or the cancellation's reason or {@code INTERRUPTED},
-     *     in which case the build continues
+     *     in which case the job continues
      */
     public void await(Cancellation waitCancellation) {
         await(waitCancellation, status -> {});
@@ -276,7 +276,7 @@ public final class Job {
      * Waits like {@link #await(Cancellation)} and reports progress.
      *
      * @param listener called on this thread at the start, at the end, and when the phase, wait reason or percentage
-     *     changes; an exception from it ends the wait but not the build
+     *     changes; an exception from it ends the wait but not the job
      */
     public void await(Cancellation waitCancellation, Consumer<JobStatus> listener) {
         await(waitCancellation, listener, false);
@@ -308,7 +308,7 @@ public final class Job {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for build of " + describe(), e)
+            throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for the job for " + describe(), e)
                     .withDetail("The job continues unless it belongs to a transaction.");
         } finally {
             waiters.remove(waiter);
@@ -319,7 +319,7 @@ public final class Job {
         }
     }
 
-    /** Waits for the cleanup of a canceled build, so that the failed statement leaves the index name available. */
+    /** Waits for the cleanup of a canceled job, so that the failed statement leaves the index name available. */
     public void awaitRemoval() {
         boolean removed;
         do {
@@ -327,7 +327,7 @@ public final class Job {
         } while (!removed && pipeline.limboSize() == 0 && !pipeline.isReplicated());
     }
 
-    /** Returns the error of a statement that has stopped waiting: OUTCOME_UNKNOWN unless the build has left nothing. */
+    /** Returns the error of a statement that has stopped waiting: OUTCOME_UNKNOWN unless the job has left nothing. */
     public TarnException statementError(TarnException cause) {
         if (isEnded()
                 && progress.phase() != JobPhase.DONE
@@ -335,7 +335,7 @@ public final class Job {
                 && !existsIn(pipeline.confirmed())) {
             return cause;
         }
-        return cause.asUnknownOutcome("outcome of the build of " + describe() + " is unknown")
+        return cause.asUnknownOutcome("outcome of the job for " + describe() + " is unknown")
                 .withHint("Check information_schema.tarn_jobs.");
     }
 
@@ -354,7 +354,7 @@ public final class Job {
                 isEnded());
     }
 
-    /** Wakes the waiting threads if the milestone has changed. Runs on the build thread. */
+    /** Wakes the waiting threads if the milestone has changed. Runs on the job thread. */
     private void onProgress() {
         if (waiters.isEmpty()) {
             return;
@@ -386,20 +386,20 @@ public final class Job {
         }
     }
 
-    /** Requests that the build stop and remove its index. Returns immediately; has no effect on a finished build. */
+    /** Requests that the job stop and remove its catalog entry. Returns immediately; has no effect on a finished job. */
     public void cancel(String reason) {
         cancellation.cancel(new TarnException(
-                ErrorCode.INDEX_BUILD_CANCELED, "build of " + describe() + " was canceled: " + reason));
+                ErrorCode.INDEX_BUILD_CANCELED, "job for " + describe() + " was canceled: " + reason));
     }
 
     /**
-     * Changes the build's settings. The rate limit and the pause take effect immediately.
+     * Changes the job's settings. The rate limit and the pause take effect immediately.
      *
      * <p>On return the change is committed and survives a restart; the commit is retried after a cascading rollback. A
      * change made during foreign key validation is kept only in memory.
      *
      * @param waitCancellation cancels the wait for the commit; the change stays in effect but might not be durable
-     * @throws TarnException {@code OBJECT_NOT_IN_STATE} if the build has ended; {@code DATABASE_READ_ONLY},
+     * @throws TarnException {@code OBJECT_NOT_IN_STATE} if the job has ended; {@code DATABASE_READ_ONLY},
      *     {@code DATABASE_CLOSED}, {@code COMMIT_ROLLED_BACK}, or {@code OUTCOME_UNKNOWN} if the wait ends early
      */
     public void alter(UnaryOperator<JobSettings> change, Cancellation waitCancellation) {
@@ -416,7 +416,7 @@ public final class Job {
                         .withDetail(
                                 current == null && !isDoneIn(tip)
                                         ? "The object no longer exists."
-                                        : "The build is complete.");
+                                        : "The job is complete.");
             }
             JobSettings settings = change.apply(JobSettings.of(options));
             changed.set(settings);
@@ -429,7 +429,7 @@ public final class Job {
             try {
                 commit.awaitDecided(waits, Waits.NO_DEADLINE, waitCancellation);
             } catch (TarnException e) {
-                throw e.asUnknownOutcome("change to the build of " + describe() + " is not confirmed yet");
+                throw e.asUnknownOutcome("change to the job for " + describe() + " is not confirmed yet");
             }
         } while (commit.isCascadingRollback() && pipeline.writeError() == null);
         commit.awaitConfirmed(waits);
@@ -446,7 +446,7 @@ public final class Job {
     }
 
     /**
-     * Pauses the build until {@link #resume()}. The build stops scanning and installs the entries it has, which writers
+     * Pauses the job until {@link #resume()}. The job stops scanning and installs the entries it has, which writers
      * keep maintaining. Use {@link #alter} for a pause that survives a restart.
      */
     public void pause() {
@@ -460,7 +460,7 @@ public final class Job {
         wakeWaiters();
     }
 
-    /** Cancels the build if its index or foreign key has been dropped from {@code confirmed}. */
+    /** Cancels the job if its index or foreign key has been dropped from {@code confirmed}. */
     void cancelIfDropped(DatabaseVersion confirmed) {
         if (!mayExistIn(confirmed) && !hasOriginal(confirmed)) {
             cancellation.cancel(droppedError());
@@ -498,7 +498,7 @@ public final class Job {
         return replaced;
     }
 
-    /** Applies settings that arrived through the log, and has the build thread reexamine the catalog and its role. */
+    /** Applies settings that arrived through the log, and has the job thread reexamine the catalog and its role. */
     void follow(DatabaseVersion confirmed) {
         Map<String, String> options = optionsIn(confirmed);
         // Validation keeps the settings of its supporting index, but a node that lags must not stay throttled.
@@ -531,7 +531,7 @@ public final class Job {
         }
     }
 
-    /** Shows an error in the status while the build thread waits to try again. */
+    /** Shows an error in the status while the job thread waits to try again. */
     void retryAfter(TarnException cause, long nanos) {
         error = cause;
         try {
@@ -560,7 +560,7 @@ public final class Job {
     }
 
     TarnException droppedError() {
-        return new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "build of " + describe() + " was canceled")
+        return new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "job for " + describe() + " was canceled")
                 .withDetail("The object being built, or an object that it depends on, was dropped.");
     }
 

@@ -9,9 +9,9 @@ import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.statement.TransactionContext;
 
 /**
- * The services that all online builds of a database share.
+ * The services that all online jobs of a database share.
  *
- * @param checkpointer makes the progress of builds durable; null for a database without files
+ * @param checkpointer makes the progress of jobs durable; null for a database without files
  */
 public record JobContext(
         TransactionContext transactions,

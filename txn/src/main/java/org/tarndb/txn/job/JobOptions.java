@@ -4,7 +4,7 @@ import org.tarndb.txn.index.RowGate;
 import org.tarndb.txn.index.SortSpace;
 
 /**
- * Tuning parameters for all online builds of a database. {@link JobSettings} holds the options of a single build.
+ * Tuning parameters for all online jobs of a database. {@link JobSettings} holds the options of a single job.
  *
  * @param stepRows the maximum number of rows in a step
  * @param maxLatchedChanges the limit on changed rows applied under the commit latch when a step is installed; at most

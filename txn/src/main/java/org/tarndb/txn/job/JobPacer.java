@@ -12,16 +12,16 @@ import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.index.RowGate;
 
 /**
- * The control that stops or slows a build thread: cancellation, pausing, the rate limit and the CPU limit.
+ * The control that stops or slows a job thread: cancellation, pausing, the rate limit and the CPU limit.
  *
  * <p>The rate limit splits each second's rows into n batches. A batch starts at least 1/n seconds after the previous
  * one started, which spreads the rows evenly. It also starts at least a second after the n-th previous batch ended, so
  * no one-second window exceeds the limit.
  *
- * <p>The CPU limit applies while this process saturates the processors and the database is in use. The build then
+ * <p>The CPU limit applies while this process saturates the processors and the database is in use. The job then
  * alternates between working and sleeping. Sharing the CPU with other processes is left to the operating system.
  *
- * <p>Any thread may read or change the settings and the pause flag, and call {@link #wake}. Only the build thread may call the other methods.
+ * <p>Any thread may read or change the settings and the pause flag, and call {@link #wake}. Only the job thread may call the other methods.
  */
 class JobPacer implements RowGate {
     /** The longest scan of one step, which bounds how long the step retains an old version. */
@@ -30,7 +30,7 @@ class JobPacer implements RowGate {
     static final long MIN_WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
     /** The cap on each sleep, needed because the measured work time includes time spent descheduled. */
     static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-    /** The fraction of all processors that one build may use when they are saturated. */
+    /** The fraction of all processors that one job may use when they are saturated. */
     private static final double CPU_SHARE = 0.15;
 
     /** The minimum ratio of a step's scan time to its other work, which grows with the index. */
@@ -105,7 +105,7 @@ class JobPacer implements RowGate {
         wakeup.set();
     }
 
-    /** Blocks while the build is paused. */
+    /** Blocks while the job is paused. */
     void awaitResume() {
         while (paused) {
             await(JobWait.Reason.RESUME, Waits.NO_DEADLINE, () -> !paused);
@@ -115,7 +115,7 @@ class JobPacer implements RowGate {
         }
     }
 
-    /** Throws if the build is canceled, and sleeps if the CPU limit requires it. The commit latch must not be held. */
+    /** Throws if the job is canceled, and sleeps if the CPU limit requires it. The commit latch must not be held. */
     void check() {
         check(0);
     }
@@ -123,7 +123,7 @@ class JobPacer implements RowGate {
     /**
      * Acts like {@link #check()} and returns the time slept in nanoseconds.
      *
-     * @param minDutyCycle the fraction of time that the build must work; pass 1 when the commit latch may be held
+     * @param minDutyCycle the fraction of time that the job must work; pass 1 when the commit latch may be held
      */
     long check(double minDutyCycle) {
         cancellation.throwIfCancelled();
@@ -197,8 +197,8 @@ class JobPacer implements RowGate {
     }
 
     /**
-     * Returns whether the build has scanned as many rows as it started with. The next step must then reach the end of
-     * the table, or writers that append faster than the build scans would keep it from finishing.
+     * Returns whether the job has scanned as many rows as it started with. The next step must then reach the end of
+     * the table, or writers that append faster than the job scans would keep it from finishing.
      */
     boolean isOverdue() {
         return initialRows >= 0 && rowsScanned >= initialRows;
@@ -218,7 +218,7 @@ class JobPacer implements RowGate {
         scanLimitNanos = Math.min(MAX_SCAN_NANOS, Math.max(minNanos, SCAN_TIME_RATIO * overheadNanos));
     }
 
-    /** Sleeps until the time has passed or {@link #wake} is called. Throws if the build is canceled. */
+    /** Sleeps until the time has passed or {@link #wake} is called. Throws if the job is canceled. */
     void idle(JobWait.Reason reason, long nanos) {
         await(reason, env.clock().deadlineAfter(nanos), () -> false);
         cancellation.throwIfCancelled();
@@ -237,7 +237,7 @@ class JobPacer implements RowGate {
         return activeLimit != settings.maxRowsPerSecond();
     }
 
-    /** Waits until the next batch is due and returns its row count, or 0 if the build is paused. */
+    /** Waits until the next batch is due and returns its row count, or 0 if the job is paused. */
     private long awaitBatch() {
         while (!paused) {
             if (isLimitChanged()) {
@@ -295,7 +295,7 @@ class JobPacer implements RowGate {
         try (Cancellation.Registration registration = cancellation.onCancel(signal::set)) {
             env.waits().await(signal, deadlineNanos);
         } catch (InterruptedException e) {
-            throw new TarnException(ErrorCode.INTERRUPTED, "index build thread was interrupted", e);
+            throw new TarnException(ErrorCode.INTERRUPTED, "job thread was interrupted", e);
         }
     }
 }

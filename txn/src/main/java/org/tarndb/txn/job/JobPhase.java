@@ -1,6 +1,6 @@
 package org.tarndb.txn.job;
 
-/** The phase of an online build, as shown in {@code information_schema.tarn_jobs}. */
+/** The phase of an online job, as shown in {@code information_schema.tarn_jobs}. */
 public enum JobPhase {
     /** Adding the job to the catalog. */
     REGISTERING,

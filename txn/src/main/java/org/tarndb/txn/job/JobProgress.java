@@ -3,7 +3,7 @@ package org.tarndb.txn.job;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.txn.progress.RateMeter;
 
-/** The monitoring counters of a build. Only the build thread writes them; any thread may read them. */
+/** The monitoring counters of a job. Only the job thread writes them; any thread may read them. */
 final class JobProgress {
     /** Row counts from a single table version, so that concurrent writes cannot change their ratio. */
     record Rows(long done, long total) {}
@@ -24,7 +24,7 @@ final class JobProgress {
     private volatile @Nullable Runnable listener;
 
     /**
-     * Sets a callback for phase, wait and row count updates. It runs on the build thread and must not block or throw.
+     * Sets a callback for phase, wait and row count updates. It runs on the job thread and must not block or throw.
      */
     void setListener(Runnable callback) {
         listener = callback;
@@ -66,7 +66,7 @@ final class JobProgress {
         notifyListener();
     }
 
-    /** Returns the current wait, or null if the build is not waiting. */
+    /** Returns the current wait, or null if the job is not waiting. */
     @Nullable
     JobWait currentWait() {
         return wait;
@@ -125,7 +125,7 @@ final class JobProgress {
         latchSharePercent = Math.max(latchSharePercent, sharePercent);
     }
 
-    /** Returns the highest percentage of a catch-up round for which the build held the commit latch. */
+    /** Returns the highest percentage of a catch-up round for which the job held the commit latch. */
     int latchSharePercent() {
         return latchSharePercent;
     }

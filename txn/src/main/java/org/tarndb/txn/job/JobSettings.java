@@ -6,11 +6,11 @@ import java.util.TreeMap;
 import org.tarndb.storage.catalog.IndexOption;
 
 /**
- * The user-defined settings of one build. The catalog stores them as index options until the build ends.
+ * The user-defined settings of one job. The catalog stores them as index options until the job ends.
  *
  * @param maxRowsPerSecond the maximum number of rows scanned in any one-second window, or 0 for no limit
  * @param memoryBytes the sort memory, or 0 for the database default
- * @param paused whether the build was paused with {@code ALTER JOB ... PAUSE}
+ * @param paused whether the job was paused with {@code ALTER JOB ... PAUSE}
  */
 public record JobSettings(long maxRowsPerSecond, long memoryBytes, boolean paused) {
     public static final JobSettings DEFAULT = new JobSettings(0, 0, false);

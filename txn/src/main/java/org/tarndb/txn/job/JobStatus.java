@@ -7,15 +7,15 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The status of a build at one point in time: a row of {@code information_schema.tarn_jobs}.
+ * The status of a job at one point in time: a row of {@code information_schema.tarn_jobs}.
  *
- * @param indexId the ID of the index, which also identifies the build
+ * @param indexId the ID of the job: that of its index, foreign key or table change
  * @param phase the current phase; {@code PAUSED} as soon as a pause is requested
  * @param metrics progress and performance counters
- * @param waitReason the reason for waiting, or null if the build is not waiting
+ * @param waitReason the reason for waiting, or null if the job is not waiting
  * @param blockers the IDs of the awaited transactions in commit order; if only internal commits are pending, the
  *     resource that they wait for, such as {@code JOURNAL}
- * @param failure the error of a failed or canceled build, otherwise null
+ * @param failure the error of a failed or canceled job, otherwise null
  */
 public record JobStatus(
         long indexId,
@@ -35,16 +35,16 @@ public record JobStatus(
      *
      * @param rowsDone the number of rows scanned
      * @param rowsTotal the number of rows in the table version being scanned, which stays constant during a step; after
-     *     the build ends, the table's row count at that time
-     * @param rowsPerSecond the recent scan rate, or the overall rate after the build ends; 0 if unknown
-     * @param started when the build started, or resumed after the database was reopened
+     *     the job ends, the table's row count at that time
+     * @param rowsPerSecond the recent scan rate, or the overall rate after the job ends; 0 if unknown
+     * @param started when the job started, or resumed after the database was reopened
      * @param estimatedEnd when the scan will finish at the current rate, or null if unknown
-     * @param ended when the build ended, or null if it is running
+     * @param ended when the job ended, or null if it is running
      * @param restarts how often a step or the activation was retried
      * @param spilledBytes the number of bytes that sorts wrote to temporary files
      * @param rounds the number of catch-up rounds
-     * @param latchSharePercent the highest percentage of a round for which the build held the commit latch
-     * @param latchHolds how often the build held the commit latch
+     * @param latchSharePercent the highest percentage of a round for which the job held the commit latch
+     * @param latchHolds how often the job held the commit latch
      * @param latchP99Nanos the 99th percentile of the hold times, overestimated by at most 12.5%
      * @param longestLatchNanos the longest hold time
      */

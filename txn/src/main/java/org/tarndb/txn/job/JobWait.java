@@ -1,17 +1,17 @@
 package org.tarndb.txn.job;
 
 /**
- * The condition that a build is waiting for.
+ * The condition that a job is waiting for.
  *
  * @param csn the commit sequence number up to which prepared commits must be confirmed or rolled back, or
- *     {@link #NO_CSN} if the build is not waiting for commits
+ *     {@link #NO_CSN} if the job is not waiting for commits
  */
 public record JobWait(Reason reason, long csn) {
     public static final long NO_CSN = -1;
 
     /** The values of the {@code wait_reason} column. */
     public enum Reason {
-        /** The commit that registers the build is not confirmed yet. */
+        /** The commit that registers the job is not confirmed yet. */
         REGISTRATION,
         /** A prepared transaction's outcome determines whether two rows have the same key. */
         DUPLICATE,
@@ -19,7 +19,7 @@ public record JobWait(Reason reason, long csn) {
         REFERENCE,
         /** The commit that activates the index or foreign key is not confirmed yet. */
         ACTIVATION,
-        /** The commit that removes the index of a failed or canceled build is not confirmed yet. */
+        /** The commit that removes the index of a failed or canceled job is not confirmed yet. */
         REMOVAL,
         /** A prepared transaction drops the index, its table or one of its columns. */
         DROP,
@@ -27,7 +27,7 @@ public record JobWait(Reason reason, long csn) {
         LOCK,
         /** A provisional job waits for its transaction to end. */
         COMMIT,
-        /** The build is paused. */
+        /** The job is paused. */
         RESUME,
         /** The scan has reached {@code max_rows_per_second}. */
         RATE_LIMIT,
@@ -37,7 +37,7 @@ public record JobWait(Reason reason, long csn) {
         QUORUM,
         /** This node has done its part and waits for the leader's decision. */
         LEADER,
-        /** The build failed on this node only, and will be attempted again. */
+        /** The job failed on this node only, and will be attempted again. */
         RETRY
     }
 }

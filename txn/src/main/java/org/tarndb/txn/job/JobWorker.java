@@ -20,14 +20,14 @@ import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.MaintenanceScheduler;
 
 /**
- * The body of a build's background thread. It runs the build's steps, waits for commits, retries work that was rolled
+ * The body of a job's background thread. It runs the job's steps, waits for commits, retries work that was rolled
  * back, and cleans up after a failure.
  *
  * <p>Each node builds its own stores. Only the leader activates, cuts over or removes the job.
  */
 final class JobWorker implements Runnable {
     private static final System.Logger LOGGER = System.getLogger(JobWorker.class.getName());
-    /** The scan time after which a build saves its progress. */
+    /** The scan time after which a job saves its progress. */
     private static final long SAVE_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The same for a memory table, which a checkpoint must write in full. */
     private static final long MEMORY_SAVE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -41,75 +41,75 @@ final class JobWorker implements Runnable {
     private final JobContext context;
     private final CommitPipeline pipeline;
     private final Env env;
-    private final Job build;
+    private final Job job;
     private final JobProgress progress;
     private final JobHints hints;
-    /** Canceled when the database closes. The build then stays in the catalog and resumes at the next open. */
+    /** Canceled when the database closes. The job then stays in the catalog and resumes at the next open. */
     private final Cancellation shutdown;
-    /** Canceled when the database closes or the build is canceled. */
+    /** Canceled when the database closes or the job is canceled. */
     private final Cancellation stop;
 
-    JobWorker(JobContext context, Job build, Cancellation shutdown) {
+    JobWorker(JobContext context, Job job, Cancellation shutdown) {
         this.context = context;
         this.pipeline = context.pipeline();
         this.env = context.env();
-        this.build = build;
-        this.progress = build.progress();
-        this.hints = new JobHints(pipeline, context.sorts(), build.pacer(), context.options());
+        this.job = job;
+        this.progress = job.progress();
+        this.hints = new JobHints(pipeline, context.sorts(), job.pacer(), context.options());
         this.shutdown = shutdown;
-        this.stop = build.pacer().cancellation();
+        this.stop = job.pacer().cancellation();
     }
 
     @Override
     public void run() {
-        try (Cancellation.Registration registration = stop.follow(build.cancellation())) {
+        try (Cancellation.Registration registration = stop.follow(job.cancellation())) {
             while (!attempt()) {
                 stop.throwIfCancelled();
             }
 
-            build.end(JobPhase.DONE, null);
+            job.end(JobPhase.DONE, null);
         } catch (RuntimeException | Error e) {
-            end(asBuildError(e));
+            end(asJobError(e));
         }
         releaseStores();
     }
 
-    private TarnException asBuildError(Throwable cause) {
+    private TarnException asJobError(Throwable cause) {
         return cause instanceof TarnException known
                 ? known
                 : new TarnException(
-                        ErrorCode.INTERNAL_ERROR, "build of " + build.describe() + " failed: " + cause, cause);
+                        ErrorCode.INTERNAL_ERROR, "job for " + job.describe() + " failed: " + cause, cause);
     }
 
-    /** Runs the build to its end. Returns false after an error that does not entitle this node to end the build. */
+    /** Runs the job to its end. Returns false after an error that does not entitle this node to end the job. */
     private boolean attempt() {
         try {
-            while (build.target() instanceof JobTarget.Alteration change && !fill(change.job())) {
+            while (job.target() instanceof JobTarget.Alteration change && !fill(change.job())) {
                 stop.throwIfCancelled();
             }
             buildIndexes();
-            List<Long> keyIds = build.target().foreignKeyIds();
+            List<Long> keyIds = job.target().foreignKeyIds();
             for (int i = 0; i < keyIds.size(); i++) {
                 startTask(keyIds.size() - i);
                 validate(keyIds.get(i));
             }
-            while (build.target() instanceof JobTarget.Alteration change && !cutOver(change.job())) {
+            while (job.target() instanceof JobTarget.Alteration change && !cutOver(change.job())) {
                 stop.throwIfCancelled();
             }
             return true;
         } catch (RuntimeException | Error cause) {
             hints.close();
-            TarnException e = asBuildError(cause);
-            if (!pipeline.isReplicated() || stop.isCancelled() || !build.existsIn(pipeline.confirmed())) {
+            TarnException e = asJobError(cause);
+            if (!pipeline.isReplicated() || stop.isCancelled() || !job.existsIn(pipeline.confirmed())) {
                 throw e;
             }
             if (e.code() == ErrorCode.READ_ONLY_TRANSACTION) {
-                build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
-            } else if (pipeline.isLeader() && pipeline.writeError() == null && !build.isDoneIn(pipeline.confirmed())) {
+                job.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
+            } else if (pipeline.isLeader() && pipeline.writeError() == null && !job.isDoneIn(pipeline.confirmed())) {
                 throw e;
             } else {
-                LOGGER.log(System.Logger.Level.DEBUG, "Retrying the local build of " + build.describe(), e);
-                build.retryAfter(e, RETRY_NANOS);
+                LOGGER.log(System.Logger.Level.DEBUG, "Retrying the local job for " + job.describe(), e);
+                job.retryAfter(e, RETRY_NANOS);
             }
             return false;
         }
@@ -117,61 +117,61 @@ final class JobWorker implements Runnable {
 
     /** Starts a scan that is followed by {@code remaining - 1} others. A new foreign key reports each scan in full. */
     private void startTask(int remaining) {
-        if (build.target() instanceof JobTarget.Alteration change) {
+        if (job.target() instanceof JobTarget.Alteration change) {
             int fills = change.job().conversion().hasFills() ? 1 : 0;
             int count = Math.max(
                     remaining,
                     fills
-                            + build.indexesIn(pipeline.confirmed()).size()
+                            + job.indexesIn(pipeline.confirmed()).size()
                             + change.foreignKeyIds().size());
-            build.pacer().startTask(count - remaining, count);
+            job.pacer().startTask(count - remaining, count);
         }
     }
 
     /** Attempts to fill the rows, or waits for the leader to. Returns true once the confirmed version needs no more. */
-    private boolean fill(JobDef job) {
-        TableDef table = build.tableIn(pipeline.confirmed());
-        JobDef confirmed = table == null ? null : table.job(job.id());
+    private boolean fill(JobDef definition) {
+        TableDef table = job.tableIn(pipeline.confirmed());
+        JobDef confirmed = table == null ? null : table.job(definition.id());
         if (confirmed == null || !confirmed.filling()) {
             return true;
         }
         progress.setPhase(JobPhase.FILLING);
         if (!pipeline.isLeader()) {
-            build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
+            job.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
             return false;
         }
-        startTask(build.indexesIn(pipeline.confirmed()).size()
-                + job.foreignKeyIds().size()
+        startTask(job.indexesIn(pipeline.confirmed()).size()
+                + definition.foreignKeyIds().size()
                 + 1);
-        build.pacer().awaitResume();
-        hints.collect(build.indexesIn(pipeline.confirmed()));
-        build.pacer().limitScan(SAVE_NANOS);
-        if (new Filler(context.transactions(), job, build.pacer()).run()) {
+        job.pacer().awaitResume();
+        hints.collect(job.indexesIn(pipeline.confirmed()));
+        job.pacer().limitScan(SAVE_NANOS);
+        if (new Filler(context.transactions(), definition, job.pacer()).run()) {
             CatalogCommit.prepareIf(pipeline, tip -> {
-                TableDef current = build.tableIn(tip);
-                JobDef stored = current == null ? null : current.job(job.id());
-                return stored == null ? null : List.of(new CatalogChange.PutJob(build.tableId(), stored.asFilled()));
+                TableDef current = job.tableIn(tip);
+                JobDef stored = current == null ? null : current.job(definition.id());
+                return stored == null ? null : List.of(new CatalogChange.PutJob(job.tableId(), stored.asFilled()));
             });
         } else {
             progress.recordRestart();
             pipeline.requireWritable();
-            build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
+            job.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
         }
         requireNotDropped();
         return false;
     }
 
     private void buildIndexes() {
-        List<IndexDef> indexes = build.target() instanceof JobTarget.Index only
+        List<IndexDef> indexes = job.target() instanceof JobTarget.Index only
                 ? List.of(only.index())
-                : build.indexesIn(pipeline.confirmed());
+                : job.indexesIn(pipeline.confirmed());
         for (int i = 0; i < indexes.size(); i++) {
             IndexDef index = indexes.get(i);
             BuildState state = BuildState.find(pipeline.confirmed(), index);
             if (state != null && state.isActive() && state.index().isComplete()) {
                 progress.setBuilt(index.id(), true);
             } else {
-                startTask(indexes.size() - i + build.target().foreignKeyIds().size());
+                startTask(indexes.size() - i + job.target().foreignKeyIds().size());
                 buildIndex(index, indexes);
             }
         }
@@ -180,7 +180,7 @@ final class JobWorker implements Runnable {
 
     private void buildIndex(IndexDef index, List<IndexDef> all) {
         IndexBuilder builder = new IndexBuilder(
-                pipeline, index, progress, context.options(), context.sorts(), env.clock(), build.pacer());
+                pipeline, index, progress, context.options(), context.sorts(), env.clock(), job.pacer());
         progress.setPhase(JobPhase.SCANNING);
         while (!advance(builder, index, all)) {
             stop.throwIfCancelled();
@@ -191,8 +191,8 @@ final class JobWorker implements Runnable {
         ForeignKeyValidator validator = new ForeignKeyValidator(
                 pipeline,
                 context.sorts().stores(),
-                new ForeignKeyValidator.Target(build.tableId(), keyId),
-                build.pacer());
+                new ForeignKeyValidator.Target(job.tableId(), keyId),
+                job.pacer());
         try {
             while (!validate(validator)) {
                 stop.throwIfCancelled();
@@ -203,31 +203,31 @@ final class JobWorker implements Runnable {
     }
 
     /** Attempts the cut-over, or waits for the transaction or the node that does. Returns true once it is confirmed. */
-    private boolean cutOver(JobDef job) {
-        if (!build.existsIn(pipeline.tip())) {
+    private boolean cutOver(JobDef definition) {
+        if (!job.existsIn(pipeline.tip())) {
             awaitDecided(JobWait.Reason.DROP, pipeline.tip().csn());
-            if (build.isDoneIn(pipeline.confirmed())) {
+            if (job.isDoneIn(pipeline.confirmed())) {
                 return true;
             }
             requireNotDropped();
         }
         if (!pipeline.isLeader()) {
             buildIndexes(); // Installing another node's checkpoint can move a cursor back.
-            build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
+            job.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
             return false;
         }
-        if (job.isProvisional()) {
+        if (definition.isProvisional()) {
             progress.setPhase(JobPhase.READY);
-            build.pacer().idle(JobWait.Reason.COMMIT, RETRY_NANOS);
+            job.pacer().idle(JobWait.Reason.COMMIT, RETRY_NANOS);
             return false;
         }
-        build.pacer().awaitResume();
+        job.pacer().awaitResume();
         progress.setPhase(JobPhase.ACTIVATING);
         StepOutcome outcome;
-        try (CutOver cutOver = new CutOver(context.transactions(), job)) {
+        try (CutOver cutOver = new CutOver(context.transactions(), definition)) {
             progress.startWait(JobWait.Reason.LOCK, JobWait.NO_CSN);
             cutOver.lock(stop);
-            outcome = build.pacer().isPaused() ? new StepOutcome.Retry() : cutOver.prepare();
+            outcome = job.pacer().isPaused() ? new StepOutcome.Retry() : cutOver.prepare();
         } finally {
             progress.endWait();
         }
@@ -239,7 +239,7 @@ final class JobWorker implements Runnable {
 
     /** Requests a checkpoint, which deletes the unused stores. */
     private void releaseStores() {
-        if (build.kind() == JobKind.ALTER_TABLE && !shutdown.isCancelled()) {
+        if (job.kind() == JobKind.ALTER_TABLE && !shutdown.isCancelled()) {
             Checkpointer checkpointer = context.checkpointer();
             if (checkpointer != null) {
                 checkpointer.requestCheckpoint();
@@ -250,23 +250,23 @@ final class JobWorker implements Runnable {
 
     /** Advances foreign key validation. Returns true once it is complete and, for a key of its own job, confirmed. */
     private boolean validate(ForeignKeyValidator validator) {
-        if (build.pacer().isPaused()) {
+        if (job.pacer().isPaused()) {
             validator.reset();
         }
-        build.pacer().awaitResume();
+        job.pacer().awaitResume();
         progress.setPhase(JobPhase.VALIDATING);
         DatabaseVersion confirmed = pipeline.confirmed();
-        if (build.isDoneIn(confirmed)) {
+        if (job.isDoneIn(confirmed)) {
             return true;
         }
         if (pipeline.isReplicated() && (!pipeline.isLeader() || confirmed.hasIncompleteIndexes())) {
             validator.reset();
             buildIndexes(); // Installing another node's checkpoint can move the cursor back.
-            build.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
+            job.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
             return false;
         }
         StepOutcome outcome = validator.validate();
-        if (outcome instanceof StepOutcome.Complete && build.kind() == JobKind.ALTER_TABLE) {
+        if (outcome instanceof StepOutcome.Complete && job.kind() == JobKind.ALTER_TABLE) {
             return true;
         }
         while (outcome instanceof StepOutcome.Complete) {
@@ -291,7 +291,7 @@ final class JobWorker implements Runnable {
 
     /** Runs a step, or activates the index if it is complete. Returns true once the activation is confirmed. */
     private boolean advance(IndexBuilder builder, IndexDef index, List<IndexDef> all) {
-        build.pacer().awaitResume();
+        job.pacer().awaitResume();
         hints.collect(all);
         StepOutcome outcome = step(builder, index);
         if (outcome instanceof StepOutcome.Complete) {
@@ -339,7 +339,7 @@ final class JobWorker implements Runnable {
             return builder.step(hints.sortBytes());
         }
         awaitCompaction(index, checkpointer);
-        build.pacer()
+        job.pacer()
                 .limitScan(context.sorts().stores().space(before.table()).isOnDisk() ? SAVE_NANOS : MEMORY_SAVE_NANOS);
         StepOutcome outcome = builder.step(hints.sortBytes());
         if (outcome instanceof StepOutcome.Prepared prepared
@@ -359,7 +359,7 @@ final class JobWorker implements Runnable {
             if (status == null || status.layers() <= MAX_LAYERS || status.compactionDebtBytes() == 0) {
                 return;
             }
-            build.pacer().idle(JobWait.Reason.CHECKPOINT, POLL_NANOS);
+            job.pacer().idle(JobWait.Reason.CHECKPOINT, POLL_NANOS);
         }
     }
 
@@ -401,13 +401,13 @@ final class JobWorker implements Runnable {
     /** Returns true if this node leads and a majority has built the index. Otherwise waits briefly and returns false. */
     private boolean awaitQuorum(IndexDef index) {
         long others = NodeProgress.of(context.peers()).stream()
-                .filter(node -> node.indexId() == build.id() && node.builtIndexId() >= index.id())
+                .filter(node -> node.indexId() == job.id() && node.builtIndexId() >= index.id())
                 .count();
         boolean leader = pipeline.isLeader();
         if (leader && others + 1 >= context.peers().majority()) {
             return true;
         }
-        build.pacer().idle(leader ? JobWait.Reason.QUORUM : JobWait.Reason.LEADER, POLL_NANOS);
+        job.pacer().idle(leader ? JobWait.Reason.QUORUM : JobWait.Reason.LEADER, POLL_NANOS);
         return false;
     }
 
@@ -426,8 +426,8 @@ final class JobWorker implements Runnable {
     /** Waits for the outcome of a prepared drop, and throws if the object being built is still missing. */
     private void requireNotDropped() {
         awaitDecided(JobWait.Reason.DROP, pipeline.tip().csn());
-        if (!build.existsIn(pipeline.tip())) {
-            throw build.droppedError();
+        if (!job.existsIn(pipeline.tip())) {
+            throw job.droppedError();
         }
     }
 
@@ -448,29 +448,29 @@ final class JobWorker implements Runnable {
     }
 
     /**
-     * Ends the build with an error and removes its index.
+     * Ends the job with an error and removes its catalog entry.
      *
-     * <p>During shutdown, only a build that was explicitly canceled is removed; other builds resume at the next open.
+     * <p>During shutdown, only a job that was explicitly canceled is removed; other jobs resume at the next open.
      * That removal is not awaited, because closing the database makes prepared commits durable.
      */
     void end(TarnException cause) {
-        TarnException canceled = build.cancellation().reason();
+        TarnException canceled = job.cancellation().reason();
         if (shutdown.isCancelled() && canceled == null) {
-            build.end(JobPhase.CANCELED, shutdown.reason());
+            job.end(JobPhase.CANCELED, shutdown.reason());
             return;
         }
         TarnException reason = shutdown.isCancelled() && canceled != null ? canceled : cause;
         boolean tooLate = false;
         try {
-            tooLate = !remove() || build.isReplaced();
+            tooLate = !remove() || job.isReplaced();
         } catch (RuntimeException | Error e) {
             reason.addSuppressed(e);
-            tooLate = build.isReplaced();
+            tooLate = job.isReplaced();
         } finally {
             if (tooLate) {
-                build.end(JobPhase.DONE, null);
+                job.end(JobPhase.DONE, null);
             } else {
-                build.end(phaseOf(reason), reason);
+                job.end(phaseOf(reason), reason);
             }
         }
     }
@@ -486,7 +486,7 @@ final class JobWorker implements Runnable {
      */
     private boolean remove() {
         while (true) {
-            if (pipeline.isReplicated() && build.isDoneIn(pipeline.confirmed())) {
+            if (pipeline.isReplicated() && job.isDoneIn(pipeline.confirmed())) {
                 return false;
             }
             if (pipeline.isReplicated() && !pipeline.isLeader()) {
@@ -508,16 +508,16 @@ final class JobWorker implements Runnable {
 
     /** Returns {@link StepOutcome.Retry} if a foreign key that was added after the activation depends on the index. */
     private StepOutcome prepareRemoval() {
-        TableDef current = build.tableIn(pipeline.tip());
+        TableDef current = job.tableIn(pipeline.tip());
         if (current != null) { // The job itself may have filled the disk.
-            build.target()
+            job.target()
                     .removalFrom(current)
                     .forEach(change -> context.transactions().releaseDiskReserveFor(Changes.ofCatalog(change)));
         }
         try {
             return CatalogCommit.prepareIf(pipeline, tip -> {
-                TableDef table = build.tableIn(tip);
-                return table == null ? null : build.target().removalFrom(table);
+                TableDef table = job.tableIn(tip);
+                return table == null ? null : job.target().removalFrom(table);
             });
         } catch (TarnException e) {
             if (e.code() != ErrorCode.SCHEMA_CHANGED) {
@@ -537,7 +537,7 @@ final class JobWorker implements Runnable {
             await(JobWait.Reason.REMOVAL, pending, shutdown);
             return false;
         }
-        return build.isDoneIn(pipeline.confirmed());
+        return job.isDoneIn(pipeline.confirmed());
     }
 
     /** Waits for pending commits, since a prepared drop can roll back, and returns whether the object is gone. */
@@ -546,6 +546,6 @@ final class JobWorker implements Runnable {
         if (pending != null) {
             await(JobWait.Reason.DROP, pending, shutdown);
         }
-        return !build.existsIn(pipeline.confirmed());
+        return !job.existsIn(pipeline.confirmed());
     }
 }

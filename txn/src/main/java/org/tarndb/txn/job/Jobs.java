@@ -39,9 +39,9 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockTable;
 
-/** The manager of a database's online builds. It registers builds and runs each on its own thread. Thread-safe. */
+/** The manager of a database's online jobs. It registers jobs and runs each on its own thread. Thread-safe. */
 public final class Jobs implements AutoCloseable {
-    /** The number of finished builds kept for monitoring. */
+    /** The number of finished jobs kept for monitoring. */
     private static final int HISTORY_SIZE = 100;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -53,9 +53,9 @@ public final class Jobs implements AutoCloseable {
     private final RunningJobs running;
     private final Cancellation shutdown = new Cancellation();
 
-    /** Running and recently finished builds by index ID, in start order. */
+    /** Running and recently finished jobs by ID, in start order. */
     @GuardedBy("lock")
-    private final Map<Long, Job> builds = new LinkedHashMap<>();
+    private final Map<Long, Job> jobs = new LinkedHashMap<>();
 
     @GuardedBy("lock")
     private final List<Threads.Handle> threads = new ArrayList<>();
@@ -63,12 +63,12 @@ public final class Jobs implements AutoCloseable {
     @GuardedBy("lock")
     private boolean closed;
 
-    /** The number of registrations in progress, which launch their own builds. */
+    /** The number of registrations in progress, which launch their own jobs. */
     @GuardedBy("lock")
     private int registrations;
 
     /**
-     * Creates a manager. Call {@link #resumeAll} to continue unfinished builds.
+     * Creates a manager. Call {@link #resumeAll} to continue unfinished jobs.
      *
      * @param running the registry that the commit pipeline notifies of each confirmed version
      */
@@ -81,7 +81,7 @@ public final class Jobs implements AutoCloseable {
         this.running = running;
     }
 
-    /** Resumes the unfinished builds. A replicated database also runs, from now on, those that other nodes register. */
+    /** Resumes the unfinished jobs. A replicated database also runs, from now on, those that other nodes register. */
     public void resumeAll() {
         lock.lock();
         try {
@@ -89,7 +89,7 @@ public final class Jobs implements AutoCloseable {
             if (pipeline.isReplicated()) {
                 context.peers().share(() -> NodeProgress.encode(localProgress()));
                 pipeline.addRoleListener(running::signalChange);
-                threads.add(env.threads().start("tarn-index-coordinator", this::followLog));
+                threads.add(env.threads().start("tarn-job-coordinator", this::followLog));
             }
         } finally {
             lock.unlock();
@@ -102,16 +102,16 @@ public final class Jobs implements AutoCloseable {
         }
     }
 
-    /** Brings the local builds in line with the confirmed catalog. Returns false if the database is closed. */
+    /** Brings the local jobs in line with the confirmed catalog. Returns false if the database is closed. */
     private boolean reconcile() {
         lock.lock();
         try {
             if (!closed && registrations == 0) {
                 resumeUnfinished();
             }
-            builds.values().stream()
-                    .filter(build -> !build.isEnded())
-                    .forEach(build -> build.follow(pipeline.confirmed()));
+            jobs.values().stream()
+                    .filter(job -> !job.isEnded())
+                    .forEach(job -> job.follow(pipeline.confirmed()));
             return !closed;
         } finally {
             lock.unlock();
@@ -120,24 +120,24 @@ public final class Jobs implements AutoCloseable {
 
     @GuardedBy("lock")
     private void resumeUnfinished() {
-        // Read before the catalog, so that a build that is just ending is not started again.
-        Set<Long> started = builds.values().stream()
-                .filter(build -> !build.isEnded())
-                .map(build -> build.id())
+        // Read before the catalog, so that a job that is just ending is not started again.
+        Set<Long> started = jobs.values().stream()
+                .filter(job -> !job.isEnded())
+                .map(job -> job.id())
                 .collect(Collectors.toCollection(HashSet::new));
         Catalog catalog = pipeline.confirmed().usableCatalog();
         for (TableDef table : catalog.tables()) {
             for (JobTarget target : unfinished(table)) {
                 if (started.add(target.id())) {
-                    Job build = new Job(
+                    Job job = new Job(
                             pipeline,
                             env,
                             shutdown,
                             table,
                             target,
                             Objects.requireNonNullElse(target.optionsIn(table), Map.of()));
-                    build.setResumed();
-                    launch(build);
+                    job.setResumed();
+                    launch(job);
                 }
             }
         }
@@ -145,7 +145,7 @@ public final class Jobs implements AutoCloseable {
 
     private static List<JobTarget> unfinished(TableDef table) {
         List<JobTarget> targets = new ArrayList<>();
-        table.jobs().forEach(job -> targets.add(new JobTarget.Alteration(job)));
+        table.jobs().forEach(change -> targets.add(new JobTarget.Alteration(change)));
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (!key.isActive()
                     && targets.stream()
@@ -177,9 +177,9 @@ public final class Jobs implements AutoCloseable {
     }
 
     /**
-     * Starts a build like {@link #start(TableDef, IndexSpec)}, with a cancelable wait for the registration.
+     * Starts a job like {@link #start(TableDef, IndexSpec)}, with a cancelable wait for the registration.
      *
-     * @throws TarnException the cancellation's reason or {@code INTERRUPTED}; both also cancel the build. The code is
+     * @throws TarnException the cancellation's reason or {@code INTERRUPTED}; both also cancel the job. The code is
      *     {@code OUTCOME_UNKNOWN} if its removal cannot be confirmed.
      */
     public Job start(TableDef table, IndexSpec spec, Cancellation cancellation) {
@@ -199,7 +199,7 @@ public final class Jobs implements AutoCloseable {
      * Registers a foreign key and starts validating it in the background. If no index covers the referencing columns,
      * one is built first. Commits enforce the key as soon as that index is complete.
      *
-     * @param options the build settings as index options
+     * @param options the job settings as index options
      * @throws TarnException {@code INVALID_FOREIGN_KEY}, {@code UNDEFINED_COLUMN}, or an error of
      *     {@link #start(TableDef, IndexSpec, Cancellation)}
      */
@@ -214,7 +214,7 @@ public final class Jobs implements AutoCloseable {
      * Starts rebuilding an active index in the background. Queries use the old entries until a single commit replaces
      * them.
      *
-     * @param options the build settings as index options
+     * @param options the job settings as index options
      * @throws TarnException {@code OBJECT_IN_USE} if the index is already being rebuilt; {@code OBJECT_NOT_IN_STATE} if
      *     it is not public yet; {@code UNDEFINED_OBJECT}, or an error of {@link #start(TableDef, IndexSpec,
      *     Cancellation)}
@@ -249,9 +249,9 @@ public final class Jobs implements AutoCloseable {
                 }
             }
             registration.expressionTypes().forEach(type -> lockType(owner, type));
-            Job build = awaitRegistered(registration, cancellation);
-            launch(build);
-            return build;
+            Job job = awaitRegistered(registration, cancellation);
+            launch(job);
+            return job;
         } finally {
             addRegistrations(-1);
             locks.releaseAll(owner);
@@ -280,11 +280,11 @@ public final class Jobs implements AutoCloseable {
     /** Commits the registration, retrying after a cascading rollback. */
     private Job awaitRegistered(Registration registration, Cancellation cancellation) {
         PendingCommit commit;
-        Job build = null;
+        Job job = null;
         do {
-            commit = prepareAttempt(registration, build, cancellation);
-            if (build == null) { // A retry keeps the handle, which other sessions may already have used.
-                build = new Job(
+            commit = prepareAttempt(registration, job, cancellation);
+            if (job == null) { // A retry keeps the handle, which other sessions may already have used.
+                job = new Job(
                         pipeline,
                         env,
                         shutdown,
@@ -292,20 +292,20 @@ public final class Jobs implements AutoCloseable {
                         registration.target(),
                         registration.options());
             }
-            track(build);
-            awaitDecided(build, commit, cancellation);
+            track(job);
+            awaitDecided(job, commit, cancellation);
         } while (commit.isCascadingRollback() && pipeline.writeError() == null);
         try {
             commit.awaitConfirmed(env.waits());
         } catch (TarnException e) {
-            build.end(JobPhase.FAILED, e);
+            job.end(JobPhase.FAILED, e);
             throw e;
         }
-        build.progress().setPhase(JobPhase.SCANNING);
-        return build;
+        job.progress().setPhase(JobPhase.SCANNING);
+        return job;
     }
 
-    /** Prepares the registration. On failure, also fails {@code previous}, the build of a rolled-back attempt. */
+    /** Prepares the registration. On failure, also fails {@code previous}, the job of a rolled-back attempt. */
     private PendingCommit prepareAttempt(Registration registration, @Nullable Job previous, Cancellation cancellation) {
         try {
             return prepare(registration, cancellation);
@@ -342,50 +342,50 @@ public final class Jobs implements AutoCloseable {
         }
     }
 
-    private void awaitDecided(Job build, PendingCommit registration, Cancellation cancellation) {
+    private void awaitDecided(Job job, PendingCommit registration, Cancellation cancellation) {
         Cancellation stop = cancellation.newChild();
-        build.progress().startWait(JobWait.Reason.REGISTRATION, registration.csn());
-        try (Cancellation.Registration canceling = stop.follow(build.cancellation())) {
+        job.progress().startWait(JobWait.Reason.REGISTRATION, registration.csn());
+        try (Cancellation.Registration canceling = stop.follow(job.cancellation())) {
             registration.awaitDecided(env.waits(), Waits.NO_DEADLINE, stop);
         } catch (TarnException e) {
-            build.cancel(e.primaryMessage());
-            launch(build); // The build thread removes the index if the registration is confirmed later.
-            build.awaitRemoval();
-            throw build.statementError(e);
+            job.cancel(e.primaryMessage());
+            launch(job); // The job thread removes the index if the registration is confirmed later.
+            job.awaitRemoval();
+            throw job.statementError(e);
         } finally {
-            build.progress().endWait();
+            job.progress().endWait();
         }
     }
 
-    private void track(Job build) {
+    private void track(Job job) {
         lock.lock();
         try {
-            builds.put(build.id(), build);
+            jobs.put(job.id(), job);
             trimHistory();
         } finally {
             lock.unlock();
         }
     }
 
-    private void launch(Job build) {
+    private void launch(Job job) {
         lock.lock();
         try {
-            if (closed) { // Unless it was canceled, the build resumes at the next open.
-                worker(build).end(databaseClosed());
+            if (closed) { // Unless it was canceled, the job resumes at the next open.
+                worker(job).end(databaseClosed());
                 return;
             }
-            track(build);
-            running.add(build);
-            build.setEndAction(() -> running.remove(build));
-            build.cancelIfDropped(pipeline.confirmed()); // Covers a drop confirmed before running.add().
+            track(job);
+            running.add(job);
+            job.setEndAction(() -> running.remove(job));
+            job.cancelIfDropped(pipeline.confirmed()); // Covers a drop confirmed before running.add().
             threads.removeIf(thread -> thread.ended().isSet());
-            JobWorker worker = worker(build);
+            JobWorker worker = worker(job);
             try {
-                threads.add(env.threads().start("tarn-build-" + build.name().name(), worker));
+                threads.add(env.threads().start("tarn-job-" + job.name().name(), worker));
             } catch (RuntimeException | Error e) {
                 worker.end(new TarnException(
                         ErrorCode.OUT_OF_MEMORY,
-                        "could not start thread for build of " + build.describe() + ": " + e,
+                        "could not start the job for " + job.describe() + ": " + e,
                         e));
             }
         } finally {
@@ -393,35 +393,35 @@ public final class Jobs implements AutoCloseable {
         }
     }
 
-    private JobWorker worker(Job build) {
-        return new JobWorker(context, build, shutdown);
+    private JobWorker worker(Job job) {
+        return new JobWorker(context, job, shutdown);
     }
 
     @GuardedBy("lock")
     private void trimHistory() {
-        List<Long> ended = builds.values().stream()
+        List<Long> ended = jobs.values().stream()
                 .filter(Job::isEnded)
-                .map(build -> build.id())
+                .map(job -> job.id())
                 .toList();
         for (int i = 0; i < ended.size() - HISTORY_SIZE; i++) {
-            builds.remove(ended.get(i));
+            jobs.remove(ended.get(i));
         }
     }
 
     /**
-     * Returns the running build with the given name, or null. An index takes precedence over another job with the
-     * same name. Builds whose index was dropped are skipped, because the name may have been reused.
+     * Returns the running job with the given name, or null. An index takes precedence over another job with the
+     * same name. Jobs whose index was dropped are skipped, because the name may have been reused.
      */
     public @Nullable Job find(ObjectName name) {
         lock.lock();
         try {
             Job other = null;
-            for (Job build : builds.values()) {
-                if (!build.isEnded() && build.name().equals(name) && build.mayExistIn(pipeline.confirmed())) {
-                    if (build.kind() != JobKind.FOREIGN_KEY && build.kind() != JobKind.ALTER_TABLE) {
-                        return build;
+            for (Job job : jobs.values()) {
+                if (!job.isEnded() && job.name().equals(name) && job.mayExistIn(pipeline.confirmed())) {
+                    if (job.kind() != JobKind.FOREIGN_KEY && job.kind() != JobKind.ALTER_TABLE) {
+                        return job;
                     }
-                    other = build;
+                    other = job;
                 }
             }
             return other;
@@ -430,17 +430,17 @@ public final class Jobs implements AutoCloseable {
         }
     }
 
-    /** Returns the status of running and recently finished builds, in start order. */
+    /** Returns the status of running and recently finished jobs, in start order. */
     public List<JobStatus> statuses() {
         lock.lock();
         try {
-            return builds.values().stream().map(Job::status).toList();
+            return jobs.values().stream().map(Job::status).toList();
         } finally {
             lock.unlock();
         }
     }
 
-    /** Returns the progress of running and recently finished builds on this node and on the reachable nodes. */
+    /** Returns the progress of running and recently finished jobs on this node and on the reachable nodes. */
     public List<NodeProgress> nodeProgress() {
         return Stream.concat(localProgress().stream(), NodeProgress.of(context.peers()).stream())
                 .toList();
@@ -449,8 +449,8 @@ public final class Jobs implements AutoCloseable {
     private List<NodeProgress> localProgress() {
         lock.lock();
         try {
-            return builds.values().stream()
-                    .map(build -> build.nodeProgress(context.peers().localNode()))
+            return jobs.values().stream()
+                    .map(job -> job.nodeProgress(context.peers().localNode()))
                     .toList();
         } finally {
             lock.unlock();
@@ -458,7 +458,7 @@ public final class Jobs implements AutoCloseable {
     }
 
     /**
-     * Stops all builds and waits for their threads. Canceled builds prepare the removal of their index; the others
+     * Stops all jobs and waits for their threads. Canceled jobs prepare the removal of their index; the others
      * resume when the database is reopened.
      */
     @Override

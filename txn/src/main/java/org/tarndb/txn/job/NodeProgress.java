@@ -18,27 +18,27 @@ public record NodeProgress(
     private static final int VERSION = 1;
 
     /** Encodes a node's report to its peers. */
-    static byte[] encode(List<NodeProgress> builds) {
-        ByteWriter writer = new ByteWriter().putByte(VERSION).putVarint(builds.size());
-        for (NodeProgress build : builds) {
-            writer.putVarint(build.indexId).putString(build.phase.name());
-            writer.putVarint(build.rowsDone)
-                    .putVarint(build.rowsTotal)
-                    .putBoolean(build.built)
-                    .putVarint(build.builtIndexId);
+    static byte[] encode(List<NodeProgress> jobs) {
+        ByteWriter writer = new ByteWriter().putByte(VERSION).putVarint(jobs.size());
+        for (NodeProgress job : jobs) {
+            writer.putVarint(job.indexId).putString(job.phase.name());
+            writer.putVarint(job.rowsDone)
+                    .putVarint(job.rowsTotal)
+                    .putBoolean(job.built)
+                    .putVarint(job.builtIndexId);
         }
         return writer.toBytes();
     }
 
-    /** Returns the latest progress of the builds on the other reachable nodes. */
+    /** Returns the latest progress of the jobs on the other reachable nodes. */
     static List<NodeProgress> of(Peers peers) {
-        List<NodeProgress> builds = new ArrayList<>();
+        List<NodeProgress> jobs = new ArrayList<>();
         peers.reports().forEach((node, report) -> {
             if (report.length > 0) {
-                ByteReader reader = new ByteReader(report, "build report of node \"" + node + "\"");
+                ByteReader reader = new ByteReader(report, "job report of node \"" + node + "\"");
                 reader.requireVersion(VERSION);
                 for (int i = reader.getCount(); i > 0; i--) {
-                    builds.add(new NodeProgress(
+                    jobs.add(new NodeProgress(
                             node,
                             reader.getVarint(),
                             JobPhase.valueOf(reader.getString()),
@@ -49,6 +49,6 @@ public record NodeProgress(
                 }
             }
         });
-        return builds;
+        return jobs;
     }
 }

@@ -31,7 +31,7 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.view.WriteSet;
 
 /**
- * The catalog change that starts a build by adding the unfinished index or foreign key. It is recomputed from the tip
+ * The catalog change that starts a job by adding the unfinished index or foreign key. It is recomputed from the tip
  * on every attempt, so it can be retried after a cascading rollback.
  */
 abstract class Registration {
@@ -97,7 +97,7 @@ abstract class Registration {
             if (conflicts(transaction, registered) && !conflicts(transaction, tip.catalog())) {
                 throw new TarnException(
                                 ErrorCode.OBJECT_IN_USE,
-                                "online build of \"" + name() + "\" conflicts with an uncommitted schema change")
+                                "job for \"" + name() + "\" conflicts with an uncommitted schema change")
                         .withDetail(
                                 "Transaction " + transaction.id() + " has dropped or altered an object that it needs.")
                         .withHint("Retry after that transaction ends.");
@@ -331,7 +331,7 @@ abstract class Registration {
             return List.of();
         }
 
-        /** Detects only online builds, because the locks exclude all other conflicting DDL. */
+        /** Detects only index and foreign key jobs, because the locks exclude all other conflicting DDL. */
         @Override
         List<CatalogChange> changesFor(DatabaseVersion tip, List<ActiveTransaction> transactions) {
             if (tip.catalog().table(plannedTable().id()) != plannedTable()) {

@@ -6,11 +6,11 @@ import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.version.DatabaseVersion;
 
 /**
- * A registry that cancels running builds when their index is dropped. A build that is scanning or waiting would not
+ * A registry that cancels running jobs when their object is dropped. A job that is scanning or waiting would not
  * otherwise notice the drop. Thread-safe.
  */
 public final class RunningJobs {
-    private final List<Job> builds = new CopyOnWriteArrayList<>();
+    private final List<Job> jobs = new CopyOnWriteArrayList<>();
     /** The last confirmed version. Guarded by the commit latch. */
     private DatabaseVersion previous;
 
@@ -27,26 +27,26 @@ public final class RunningJobs {
         return next;
     }
 
-    /** Reports that the set of builds that this node must run may have changed. */
+    /** Reports that the set of jobs that this node must run may have changed. */
     void signalChange() {
         changed.set();
     }
 
-    void add(Job build) {
-        builds.add(build);
+    void add(Job job) {
+        jobs.add(job);
     }
 
-    void remove(Job build) {
-        builds.remove(build);
+    void remove(Job job) {
+        jobs.remove(job);
         signalChange();
     }
 
-    /** Cancels the builds whose index is missing from a newly confirmed version. Requires the commit latch. */
+    /** Cancels the jobs whose index is missing from a newly confirmed version. Requires the commit latch. */
     public void onConfirmed(DatabaseVersion version) {
         DatabaseVersion before = previous;
         previous = version;
         if (version.usableCatalog() != before.usableCatalog()) {
-            builds.forEach(build -> build.onCatalogChanged(before, version));
+            jobs.forEach(job -> job.onCatalogChanged(before, version));
             signalChange();
         }
     }

@@ -14,7 +14,7 @@
  *
  * <p>A job that changes a table builds its checks and its copy as hidden indexes, and ends in a <em>cut-over</em>.
  *
- * <p>A writer is rejected if its unique key is already in the index. The build fails on a duplicate only if both rows
+ * <p>A writer is rejected if its unique key is already in the index. The job fails on a duplicate only if both rows
  * are confirmed.
  *
  * <p>{@code Jobs} is the entry point. {@code IndexBuilder} implements single attempts, which tests can call

@@ -32,13 +32,13 @@ final class BuildDriver {
         this.simulation = simulation;
         this.setup = setup;
         this.db = simulation.db();
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         manualBuild = new ManualBuild(db, Simulation.INDEX, options);
         model = new ModelBuild(simulation.pipeline(), setup.kind(), setup.unique(), setup.stepRows());
     }
 
     private Actor thread() {
-        return db.scheduler.background("tarn-build");
+        return db.scheduler.background("tarn-job");
     }
 
     void register() {

@@ -61,7 +61,7 @@ final class CrashSimulation implements AutoCloseable {
     }
 
     private static final Predicate<String> HELD_THREADS =
-            name -> name.startsWith("tarn-build") || name.startsWith("tarn journal");
+            name -> name.startsWith("tarn-job") || name.startsWith("tarn journal");
     private static final JobOptions TWO_ROW_STEPS = JobOptions.DEFAULT.withStepRows(2);
 
     private final long seed;
@@ -210,7 +210,7 @@ final class CrashSimulation implements AutoCloseable {
         Job build = db.database.jobs().find(Simulation.INDEX);
         journal().release();
         if (build != null) {
-            db.scheduler.background("tarn-build").release();
+            db.scheduler.background("tarn-job").release();
         }
         db.scheduler.runUntilIdle();
         db.checkInvariants();

@@ -86,7 +86,7 @@ class TwoBuildsModelTest {
         Run(KeyKind first, KeyKind second, long seed) {
             random = new Random(first.ordinal() + 31L * (second.ordinal() + 31 * seed));
             db = new TestDatabase(seed, TestStorage.forSeed(seed).applyTo(OPTIONS), BUILD_OPTIONS, Simulation.TABLE);
-            db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+            db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
             builds = List.of(new Build("I", first), new Build("J", second));
             for (int i = 0; i < WRITERS; i++) {
                 sessions.add(new Session("W" + i));
@@ -275,7 +275,7 @@ class TwoBuildsModelTest {
             void run() {
                 if (isRegistered() && !isInStep) {
                     threadRunning = true;
-                    db.scheduler.background("tarn-build-" + name.name()).proceed();
+                    db.scheduler.background("tarn-job-" + name.name()).proceed();
                 }
             }
 

@@ -74,23 +74,23 @@ public final class AlterTablePlan extends DdlCommand {
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        return OnlineJobs.cancelDropped(droppedBuild(session), "DROP CONSTRAINT", session) ? null : super.run(session);
+        return OnlineJobs.cancelDropped(droppedJob(session), "DROP CONSTRAINT", session) ? null : super.run(session);
     }
 
-    /** If the statement only drops a constraint that is being added online, returns that build. */
-    private @Nullable Job droppedBuild(SessionControl session) {
+    /** If the statement only drops a constraint that is being added online, returns that job. */
+    private @Nullable Job droppedJob(SessionControl session) {
         if (node.actions().size() > 1
                 || !(node.actions().get(0) instanceof AlterTableAction.DropConstraint drop)
                 || !(DdlContext.names(session).find(node.table()) instanceof TableDef table)) {
             return null;
         }
-        Job build = session.database()
+        Job job = session.database()
                 .jobs()
                 .find(new ObjectName(table.name().schema(), drop.name().text()));
-        return build != null
-                        && build.tableId() == table.id()
-                        && (build.kind() == JobKind.UNIQUE_CONSTRAINT || build.kind() == JobKind.FOREIGN_KEY)
-                ? build
+        return job != null
+                        && job.tableId() == table.id()
+                        && (job.kind() == JobKind.UNIQUE_CONSTRAINT || job.kind() == JobKind.FOREIGN_KEY)
+                ? job
                 : null;
     }
 }

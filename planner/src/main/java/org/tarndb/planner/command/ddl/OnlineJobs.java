@@ -24,8 +24,8 @@ final class OnlineJobs {
     private OnlineJobs() {}
 
     /**
-     * Checks that the session may run an online build. A build commits on its own, so it cannot be part of a
-     * transaction. It can also wait for open transactions, so a transaction that waited for the build could deadlock.
+     * Checks that the session may run an online job. A job commits on its own, so it cannot be part of a
+     * transaction. It can also wait for open transactions, so a transaction that waited for the job could deadlock.
      *
      * @throws TarnException ACTIVE_TRANSACTION inside a transaction; READ_ONLY_TRANSACTION in a read-only session
      */
@@ -64,12 +64,12 @@ final class OnlineJobs {
         return job;
     }
 
-    /** Cancels the build of a dropped object at once if the statement commits itself, and returns whether it has. */
-    static boolean cancelDropped(@Nullable Job build, String statement, SessionControl session) {
-        return build != null && session.autoCommits() && cancel(build, statement, session);
+    /** Cancels the job for a dropped object at once if the statement commits itself, and returns whether it has. */
+    static boolean cancelDropped(@Nullable Job job, String statement, SessionControl session) {
+        return job != null && session.autoCommits() && cancel(job, statement, session);
     }
 
-    /** Starts a build, retrying while it fails because of a concurrent schema change. */
+    /** Starts a job, retrying while it fails because of a concurrent schema change. */
     static Job startWithRetry(SessionControl session, Supplier<Job> start) {
         while (true) {
             try {
@@ -84,40 +84,40 @@ final class OnlineJobs {
     }
 
     /**
-     * Waits until the build activates its index.
+     * Waits until the job has taken effect.
      *
-     * <p>Canceling the statement or reaching its timeout also cancels the build. If the build has already completed by
-     * then, the statement succeeds. An interrupt or a closed session ends only the wait, and the build continues.
+     * <p>Canceling the statement or reaching its timeout also cancels the job. If the job has already completed by
+     * then, the statement succeeds. An interrupt or a closed session ends only the wait, and the job continues.
      *
-     * @throws TarnException OUTCOME_UNKNOWN unless the build is known to have left nothing behind
+     * @throws TarnException OUTCOME_UNKNOWN unless the job is known to have left nothing behind
      */
-    private static void await(Job build, String statement, SessionControl session) {
+    private static void await(Job job, String statement, SessionControl session) {
         try {
-            build.await(session.cancellation(), session.jobListener()::onProgress);
+            job.await(session.cancellation(), session.jobListener()::onProgress);
         } catch (TarnException e) {
             if (isStatementCanceled(e)) {
-                build.cancel(statement + " was aborted: " + e.primaryMessage());
-                build.awaitRemoval();
+                job.cancel(statement + " was aborted: " + e.primaryMessage());
+                job.awaitRemoval();
             }
-            if (build.status().phase() == JobPhase.DONE && e.code() != ErrorCode.LISTENER_FAILED) {
+            if (job.status().phase() == JobPhase.DONE && e.code() != ErrorCode.LISTENER_FAILED) {
                 return;
             }
-            throw build.statementError(e);
+            throw job.statementError(e);
         }
     }
 
     /**
      * Waits for every job, even if some fail. Canceling the statement or reaching its timeout cancels all of them.
      */
-    static void await(List<Job> builds, String statement, SessionControl session) {
+    static void await(List<Job> jobs, String statement, SessionControl session) {
         List<TarnException> failures = new ArrayList<>();
-        for (Job build : builds) {
+        for (Job job : jobs) {
             try {
-                await(build, statement, session);
+                await(job, statement, session);
             } catch (TarnException e) {
-                if (!build.isEnded() || isStatementCanceled(e)) {
+                if (!job.isEnded() || isStatementCanceled(e)) {
                     if (isStatementCanceled(e)) {
-                        builds.forEach(other -> other.cancel(statement + " was aborted: " + e.primaryMessage()));
+                        jobs.forEach(other -> other.cancel(statement + " was aborted: " + e.primaryMessage()));
                     }
                     throw e;
                 }
@@ -151,42 +151,42 @@ final class OnlineJobs {
     }
 
     /**
-     * Cancels a build and waits for it to end. Must be called outside a transaction.
+     * Cancels a job and waits for it to end. Must be called outside a transaction.
      *
-     * @return whether the index is absent from the confirmed catalog; false if, for example, the build completed first
+     * @return whether its object is absent from the confirmed catalog; false if, for example, the job completed first
      */
-    private static boolean cancel(Job build, String statement, SessionControl session) {
+    private static boolean cancel(Job job, String statement, SessionControl session) {
         session.requireWritable(statement);
-        build.cancel(statement);
+        job.cancel(statement);
         try {
-            build.await(session.cancellation(), session.jobListener()::onProgress);
+            job.await(session.cancellation(), session.jobListener()::onProgress);
         } catch (TarnException e) {
-            if (!build.isEnded()) {
-                throw build.statementError(e);
+            if (!job.isEnded()) {
+                throw job.statementError(e);
             }
         }
-        return !build.existsIn(session.database().confirmed().catalog());
+        return !job.existsIn(session.database().confirmed().catalog());
     }
 
     /**
-     * Cancels a build and waits until its removal is durable. Canceling the statement ends the wait but leaves the
-     * build canceled.
+     * Cancels a job and waits until its removal is durable. Canceling the statement ends the wait but leaves the
+     * job canceled.
      *
-     * @throws TarnException OBJECT_NOT_IN_STATE if the build completed first; DATABASE_CLOSED or DATABASE_READ_ONLY if
-     *     the removal could not be recorded, in which case the build may resume when the database is reopened
+     * @throws TarnException OBJECT_NOT_IN_STATE if the job completed first; DATABASE_CLOSED or DATABASE_READ_ONLY if
+     *     the removal could not be recorded, in which case the job may resume when the database is reopened
      */
-    static void cancelOrThrow(Job build, String statement, SessionControl session) {
-        boolean removed = cancel(build, statement, session);
-        if (build.status().phase() == JobPhase.DONE) {
+    static void cancelOrThrow(Job job, String statement, SessionControl session) {
+        boolean removed = cancel(job, statement, session);
+        if (job.status().phase() == JobPhase.DONE) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
-                    "job for " + build.describe() + " completed before it could be canceled");
+                    "job for " + job.describe() + " completed before it could be canceled");
         }
         if (!removed) {
             TarnException cause = session.database().writeError();
             throw new TarnException(
                             cause == null ? ErrorCode.DATABASE_CLOSED : cause.code(),
-                            "could not cancel job for " + build.describe() + ": "
+                            "could not cancel job for " + job.describe() + ": "
                                     + (cause == null ? "database is closed" : cause.primaryMessage()),
                             cause)
                     .withDetail("The job has stopped but may resume when the database is reopened.");
