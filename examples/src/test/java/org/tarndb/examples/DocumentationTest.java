@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.sql.SQLException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,6 +119,15 @@ class DocumentationTest {
                 ResultSet plan = statement.executeQuery("EXPLAIN ALTER TABLE orders " + change.group(1));
                 assertTrue(plan.next() && plan.next());
                 assertEquals("  Method: " + change.group(2), plan.getString(1), change.group(1));
+                statement.execute("BEGIN; SET LOCAL online_ddl = require");
+                String state = "";
+                try {
+                    statement.execute("ALTER TABLE orders " + change.group(1));
+                } catch (SQLException e) {
+                    state = e.getSQLState();
+                }
+                statement.execute("ROLLBACK");
+                assertEquals(change.group(2).equals("blocking") ? "0A000" : "", state, change.group(1));
             }
         }
     }

@@ -17,7 +17,7 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.LateForeignKeys;
+import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.ddl.BlockingRequiredException;
@@ -512,6 +512,9 @@ public final class Transaction {
                 awaitConfirmed(commit, own);
                 pin.close();
                 context.afterCommit(changes, before);
+                if (!changes.catalogChanges().isEmpty()) {
+                    jobs.completeIndexes();
+                }
             }
             if (registered && !own) {
                 context.pipeline.recordEmptyCommit(state.id());
@@ -577,13 +580,14 @@ public final class Transaction {
         }
         context.pipeline.awaitCapacity(context.env.waits());
         context.throttle(state.changes(), state.abortSignal());
+        context.awaitJobs(state.changes().writeSet());
         context.releaseDiskReserveFor(state.changes());
         Catalog known = state.firstCatalog();
         while (true) {
             Catalog checked = context.pipeline.tipFor(state).catalog();
             Set<Long> late = known == null
                     ? Set.of()
-                    : LateForeignKeys.between(known, checked, state.changes().writeSet());
+                    : ConcurrentRegistrations.between(known, checked, state.changes().writeSet());
             if (!late.isEmpty()) {
                 commitTimeWriter().checkLateConstraints(late);
             }
@@ -592,11 +596,11 @@ public final class Transaction {
             }
             try {
                 return context.pipeline.prepare(state.changes(), durability, state, state.reads(), checked);
-            } catch (LateForeignKeys.AddedException e) {
+            } catch (ConcurrentRegistrations.MissedException e) {
                 known = checked;
             } catch (TarnException e) {
                 state.abortSignal().throwIfCancelled(); // The rows may belong to DDL that has been rolled back.
-                if (LateForeignKeys.between(
+                if (ConcurrentRegistrations.between(
                                 checked,
                                 context.pipeline.tip().catalog(),
                                 state.changes().writeSet())

@@ -84,9 +84,6 @@ public final class Upsert {
     }
 
     private boolean isArbiter(@Nullable IndexEntries index) {
-        if (index != null && index.isTask()) {
-            return false; // A conflict with a key that does not exist yet is an error.
-        }
         return arbiters == null
                 || (index == null
                         ? arbiters.primaryKey
@@ -143,7 +140,7 @@ public final class Upsert {
             keys.add(new Key(null, LockKey.row(table.id(), primaryKey(row))));
         }
         for (IndexEntries index : table.entries()) {
-            byte[] key = index.index().unique() ? index.keyIfComputable(row) : null;
+            byte[] key = index.index().unique() ? index.expectedKey(row) : null;
             if (key != null && index.mustBeUnique(key)) {
                 keys.add(new Key(index, LockKey.uniqueKey(index.index().id(), key)));
             }
@@ -171,7 +168,7 @@ public final class Upsert {
                     forUpdate ? LockKey.row(table.id(), holder) : key.lock,
                     updateMode != null ? updateMode : key.index == null ? LockMode.KEY_CHECK : LockMode.SHARE);
             byte[] row = newest(holder);
-            if (row != null && (key.index == null || Arrays.equals(key.index.keyIfComputable(row), key.lock.key()))) {
+            if (row != null && (key.index == null || Arrays.equals(key.index.expectedKey(row), key.lock.key()))) {
                 if (!forUpdate) {
                     transaction.releaseLocksAfter(lockCount);
                 }

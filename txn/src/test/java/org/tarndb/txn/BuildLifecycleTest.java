@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.txn.job.ManualBuild.Outcome.PREPARED;
 
+import org.tarndb.txn.job.JobPauses;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -300,11 +301,11 @@ class BuildLifecycleTest {
         try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2, 3, 3)) {
             fixture.start(true);
             fixture.step(PREPARED);
-            fixture.build().pause();
+            JobPauses.pause(fixture.build());
             fixture.runBuild();
             assertEquals(JobPhase.PAUSED, fixture.build().status().phase());
             fixture.writer().update(1, 10L).prepare().confirm();
-            fixture.build().resume();
+            JobPauses.resume(fixture.build());
             fixture.finishSuccessfully();
         }
     }
@@ -316,7 +317,7 @@ class BuildLifecycleTest {
             fixture.start(true);
             fixture.step(PREPARED);
             if (!pauseAfterDrop) {
-                fixture.build().pause();
+                JobPauses.pause(fixture.build());
                 fixture.runBuild();
             }
             Writer ddl = fixture.writer();
@@ -325,7 +326,7 @@ class BuildLifecycleTest {
             assertNull(
                     fixture.db.database.jobs().find(fixture.build().name()), "the dropped index's name must be free");
             if (pauseAfterDrop) {
-                fixture.build().pause();
+                JobPauses.pause(fixture.build());
             }
             fixture.runBuild();
             assertEquals(JobPhase.CANCELED, fixture.build().status().phase());
@@ -336,13 +337,13 @@ class BuildLifecycleTest {
     void pausedBuildStaysPausedWhenADropRollsBack() {
         try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
             fixture.start(true);
-            fixture.build().pause();
+            JobPauses.pause(fixture.build());
             fixture.runBuild();
             Writer ddl = fixture.writer();
             ddl.submit(() -> dropTable(fixture, ddl)).result();
             ddl.prepare().failJournalWrite();
             assertEquals(JobPhase.PAUSED, fixture.build().status().phase());
-            fixture.build().resume();
+            JobPauses.resume(fixture.build());
             fixture.finishSuccessfully();
         }
     }
@@ -351,7 +352,7 @@ class BuildLifecycleTest {
     void pausedBuildCanBeCanceled() {
         try (BuildFixture fixture = new BuildFixture(1, 1)) {
             fixture.start(true);
-            fixture.build().pause();
+            JobPauses.pause(fixture.build());
             fixture.runBuild();
             fixture.build().cancel("test request");
             fixture.finishWith(JobPhase.CANCELED);

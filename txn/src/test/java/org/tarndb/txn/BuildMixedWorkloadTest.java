@@ -3,6 +3,7 @@ package org.tarndb.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.job.JobPauses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -447,9 +448,9 @@ class BuildMixedWorkloadTest {
                     mayBeCanceled = true;
                     build.cancel("scheduled event");
                 } else if (choice <= 2) {
-                    build.pause();
+                    JobPauses.pause(build);
                 } else if (choice <= 5) {
-                    build.resume();
+                    JobPauses.resume(build);
                 } else {
                     run();
                 }
@@ -463,7 +464,7 @@ class BuildMixedWorkloadTest {
 
             void resume() {
                 if (isRunning()) {
-                    start.result().resume();
+                    JobPauses.resume(start.result());
                     run();
                 }
             }

@@ -348,9 +348,8 @@ class ClusterBuildTest {
             target.update(transaction, 3, 4L);
             target.delete(transaction, 4);
         });
-        assertTrue(delete.call().isBlocked());
+        assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, delete.call().failure(TarnException.class).code());
         finish(false);
-        assertTrue(delete.call().failure() != null || !valid);
         for (Node node : cluster.nodes) {
             assertEquals(
                     valid ? List.of(true) : List.of(),

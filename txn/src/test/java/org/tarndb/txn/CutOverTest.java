@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.job.JobPauses;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -263,7 +264,7 @@ class CutOverTest {
                 ErrorCode.OBJECT_IN_USE,
                 codeOf(ddl(schema ->
                         schema.alterTable(parent, new TableAlteration.AddColumn(Alteration.column("X", true), null)))));
-        submit(job::resume);
+        submit(() -> JobPauses.resume(job));
         assertEquals(JobPhase.DONE, job.status().phase());
     }
 
@@ -443,7 +444,7 @@ class CutOverTest {
         assertEquals(ErrorCode.OBJECT_IN_USE, codeOf(provisionally(migration, Alteration.DIVIDE_B::apply)));
         provisionally(migration, change::apply).result();
         submit(migration::commit).result();
-        submit(build[0]::resume);
+        submit(() -> JobPauses.resume(build[0]));
         assertEquals(JobPhase.DONE, build[0].status().phase());
     }
 
@@ -522,7 +523,7 @@ class CutOverTest {
         Job job = start(Alteration.NEW_KEY::apply, PAUSED);
         ddl(schema -> schema.truncate(List.of(db.table()))).result();
         commit(transaction -> insert(transaction, 5, 5L));
-        submit(job::resume);
+        submit(() -> JobPauses.resume(job));
         assertEquals(JobPhase.DONE, job.status().phase());
         assertB(5);
     }

@@ -9,6 +9,7 @@ import static org.tarndb.txn.Alteration.B;
 import static org.tarndb.txn.Alteration.C;
 import static org.tarndb.txn.Alteration.ID;
 
+import org.tarndb.txn.job.JobPauses;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -253,9 +254,9 @@ class JobModelTest {
                     db.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(20));
                 }
                 if (job != null && random.nextInt(60) == 0) {
-                    job.pause();
+                    JobPauses.pause(job);
                 } else if (job != null && random.nextInt(10) == 0) {
-                    job.resume();
+                    JobPauses.resume(job);
                 }
                 if (job != null && ending == Ending.CANCEL && random.nextInt(80) == 0) {
                     job.cancel("the test says so");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.storage.testkit.Interleavings.explore;
 import static org.tarndb.storage.testkit.Interleavings.inParallel;
 
+import org.tarndb.txn.job.JobPauses;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -167,8 +168,8 @@ class JobsInterleavingTest {
             try (Fixture fixture = new Fixture()) {
                 Job build = fixture.start();
                 inParallel(() -> assertTrue(awaitSuccess(build)), () -> {
-                    build.pause();
-                    build.resume();
+                    JobPauses.pause(build);
+                    JobPauses.resume(build);
                 });
                 fixture.assertSound(3);
             }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.job.JobPauses;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -112,7 +113,7 @@ class LsmBuildTest {
         Job build = db.startBuild("I", true);
         db.onClock = () -> {
             if (entries().entries().size() == 2 * STEP_ROWS) {
-                build.pause();
+                JobPauses.pause(build);
             }
         };
         assertEquals(JobPhase.PAUSED, runBuild().phase());
@@ -293,7 +294,7 @@ class LsmBuildTest {
         LongStream.range(0, ROWS).forEach(a -> db.insert(early, -1 - a, a == 77 ? 5 : -1 - a));
         runBuild();
         assertRejected(early::commit);
-        build().pause();
+        JobPauses.pause(build());
         db.scheduler.runUntilIdle();
 
         LongStream.range(0, ROWS).filter(b -> b % 7 == 0).forEach(this::assertInsertRejected);
@@ -304,7 +305,7 @@ class LsmBuildTest {
             db.insert(transaction, -2, 2_001L * 7_919 % ROWS);
         });
 
-        build().resume();
+        JobPauses.resume(build());
         db.run("limit", () -> build().alter(settings -> settings.withMaxRowsPerSecond(0), Cancellation.never()));
         db.scheduler.runUntilIdle();
         assertEquals(ROWS + 1, db.entries("I").size());

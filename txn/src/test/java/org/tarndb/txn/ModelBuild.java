@@ -2,6 +2,7 @@ package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.job.JobPauses;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -66,10 +67,10 @@ final class ModelBuild {
             runThread();
             return "thread runs: " + (running == null ? "" : running.status().phase());
         } else if (choice < 17 && running != null) {
-            running.pause();
+            JobPauses.pause(running);
             return "pause";
         } else if (choice < 19 && running != null) {
-            running.resume();
+            JobPauses.resume(running);
             return "resume";
         } else if (running != null) {
             running.cancel("scheduled event");
@@ -124,7 +125,7 @@ final class ModelBuild {
     void resume() {
         Job running = build;
         if (running != null) {
-            running.resume();
+            JobPauses.resume(running);
         }
         db.scheduler.holdFutureActors(name -> false);
     }

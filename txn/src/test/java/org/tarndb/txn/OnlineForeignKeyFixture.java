@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.job.JobPauses;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -86,21 +87,27 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
         tables.settle();
     }
 
-    /** Builds the supporting index and leaves the commit that enforces the key prepared but unconfirmed. */
-    void prepareEnforcement() {
+    /** Builds the supporting index and leaves its activation prepared but unconfirmed. */
+    void prepareIndex() {
         run();
-        assertEquals(ForeignKeyState.VALIDATING, state(db.database.pipeline().tip()));
-        assertEquals(ForeignKeyState.BUILDING, state(db.database.confirmedVersion()));
+        assertTrue(isIndexed(db.database.pipeline().tip()));
+        assertFalse(isIndexed(db.database.confirmedVersion()));
     }
 
-    /** Advances until enforcement is confirmed, stopping before any row is validated. */
-    void enforce() {
-        if (state(db.database.confirmedVersion()) == ForeignKeyState.BUILDING) {
-            prepareEnforcement();
-            build().pause();
+    /** Returns whether no index of the referencing table is being built. */
+    static boolean isIndexed(DatabaseVersion version) {
+        return Objects.requireNonNull(version.catalog().table(ForeignKeyFixture.CHILD)).indexes().stream()
+                .allMatch(IndexDef::isActive);
+    }
+
+    /** Advances until the supporting index is active, stopping before any row is validated. */
+    void buildIndex() {
+        if (!isIndexed(db.database.confirmedVersion())) {
+            prepareIndex();
+            JobPauses.pause(build());
             confirmAll();
             run();
-            build().resume();
+            JobPauses.resume(build());
         }
         assertEquals(ForeignKeyState.VALIDATING, state(db.database.confirmedVersion()));
     }

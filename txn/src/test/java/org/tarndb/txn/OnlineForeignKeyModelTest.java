@@ -185,8 +185,7 @@ class OnlineForeignKeyModelTest {
         private final Set<Long> everMissing = new HashSet<>();
 
         private boolean enforced(DatabaseVersion version) {
-            ForeignKeyDef def = build.key(version);
-            return def != null && def.isEnforced();
+            return build.key(version) != null;
         }
 
         /** Returns the referenced keys that have no parent row. */

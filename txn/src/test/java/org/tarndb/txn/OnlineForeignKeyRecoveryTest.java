@@ -3,7 +3,9 @@ package org.tarndb.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +48,7 @@ class OnlineForeignKeyRecoveryTest {
         return keys.isEmpty() ? null : keys.get(0).state();
     }
 
-    /** Indexes the referencing column, so that the foreign key starts in the {@code VALIDATING} state. */
+    /** Indexes the referencing column, so that the foreign key builds no index. */
     private static void createIndex(TestDatabase db, ForeignKeyFixture tables) {
         db.run("CREATE INDEX", () -> {
             Transaction transaction = db.begin();
@@ -58,22 +60,51 @@ class OnlineForeignKeyRecoveryTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void buildsIndexOfNotValidKeyAfterCrash(boolean checkpoints) {
+        TestDatabase db = open(true);
+        ForeignKeyFixture tables = tables(db);
+        tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 7}});
+        db.run("ADD FOREIGN KEY", () -> {
+            Transaction transaction = db.begin();
+            transaction.execute("ADD FOREIGN KEY", Cancellation.never(), statement -> {
+                TableDef child = tables.table(ForeignKeyFixture.CHILD);
+                statement.schema().constraints().addForeignKey(child, tables.foreignKey(), ForeignKeyState.NOT_VALID);
+                return 0;
+            });
+            transaction.commit();
+            if (checkpoints) {
+                db.database.checkpoint();
+            }
+        });
+        assertTrue(db.database.confirmedVersion().hasIncompleteIndexes());
+        db.close();
+        files = files.crash(7);
+
+        try (TestDatabase reopened = open(false)) {
+            reopened.scheduler.runUntilIdle();
+            assertFalse(reopened.database.confirmedVersion().hasIncompleteIndexes());
+            reopened.checkInvariants();
+        }
+    }
+
     /** Stops the database with the key in state {@code reached}. With an orphan row, the resumed build must fail. */
     @ParameterizedTest
     @CsvSource({
-        "BUILDING, true, false",
-        "BUILDING, true, true",
-        "BUILDING, false, false",
-        "VALIDATING, true, false",
-        "VALIDATING, true, true",
-        "VALIDATING, false, true",
-        "ACTIVE, true, false"
+        "VALIDATING, false, true, false",
+        "VALIDATING, false, true, true",
+        "VALIDATING, false, false, false",
+        "VALIDATING, true, true, false",
+        "VALIDATING, true, true, true",
+        "VALIDATING, true, false, true",
+        "ACTIVE, false, true, false"
     })
-    void resumesBuildAfterRestart(ForeignKeyState reached, boolean crash, boolean orphan) {
+    void resumesBuildAfterRestart(ForeignKeyState reached, boolean indexed, boolean crash, boolean orphan) {
         TestDatabase db = open(true);
         ForeignKeyFixture tables = tables(db);
         tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, orphan ? 7 : 2}});
-        if (reached == ForeignKeyState.VALIDATING) {
+        if (indexed) {
             createIndex(db, tables);
         }
         db.run(

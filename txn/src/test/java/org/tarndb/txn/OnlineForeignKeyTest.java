@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
 
+import org.tarndb.txn.job.ManualBuild;
+import java.util.function.Consumer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,10 +29,11 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.LateForeignKeys;
+import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 
 /**
@@ -69,7 +72,7 @@ class OnlineForeignKeyTest {
             fixture.tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 2}});
             fixture.commit(transaction -> fixture.tables.insertChild(transaction, 12, null));
             fixture.register();
-            fixture.prepareEnforcement();
+            fixture.prepareIndex();
             fixture.finish(JobPhase.DONE);
             ForeignKeyFixture.Writer late = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             assertFailed(
@@ -122,7 +125,7 @@ class OnlineForeignKeyTest {
             try (OnlineForeignKeyFixture fixture = fixture(false)) {
                 fixture.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
                 fixture.register();
-                fixture.enforce();
+                fixture.buildIndex();
                 ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
                 switch (repair) {
                     case 0 -> writer.execute(() -> fixture.tables.deleteChild(writer.transaction, 11));
@@ -159,7 +162,7 @@ class OnlineForeignKeyTest {
         try (OnlineForeignKeyFixture fixture = fixture(false)) {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
             fixture.register();
-            fixture.enforce();
+            fixture.buildIndex();
             fixture.commit(transaction -> fixture.tables.reparentChild(transaction, 11, 7L));
             fixture.commit(transaction -> fixture.tables.renumberChild(transaction, 11, 5));
             fixture.finishWithOrphan(5, "(P) = (7)");
@@ -172,7 +175,7 @@ class OnlineForeignKeyTest {
         try (OnlineForeignKeyFixture fixture = fixture(false)) {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
             fixture.register();
-            fixture.enforce();
+            fixture.buildIndex();
             ForeignKeyFixture.Writer repairer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             repairer.execute(() -> fixture.tables.insertParent(repairer.transaction, 7));
             repairer.prepare();
@@ -198,7 +201,7 @@ class OnlineForeignKeyTest {
             ForeignKeyFixture.Writer good = fixture.tables.writer(isolation);
             good.execute(() -> fixture.tables.insertChild(good.transaction, 12, 2L));
             fixture.register();
-            fixture.enforce();
+            fixture.buildIndex();
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, orphan.submit(orphan.transaction::commit));
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, deleter.submit(deleter.transaction::commit));
             good.commitAndConfirm();
@@ -214,17 +217,13 @@ class OnlineForeignKeyTest {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer orphan = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             orphan.execute(() -> fixture.tables.insertChild(orphan.transaction, 11, 7L));
-            fixture.register();
             orphan.prepare();
-            fixture.run();
-            assertEquals(
-                    ForeignKeyState.VALIDATING,
-                    fixture.state(fixture.db.database.pipeline().tip()));
+            fixture.register();
             decide(orphan, outcome);
             if (outcome == Outcome.CONFIRMED) {
                 fixture.finishWithOrphan(11, "(P) = (7)");
             } else {
-                fixture.finish(JobPhase.DONE); // The index activation also rolled back and is retried.
+                fixture.finish(JobPhase.DONE); // The registration also rolled back and is retried.
             }
         }
     }
@@ -241,7 +240,7 @@ class OnlineForeignKeyTest {
                 ForeignKeyFixture.Writer parent = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
                 parent.execute(() -> fixture.tables.deleteParent(parent.transaction, 1));
                 fixture.register();
-                fixture.enforce();
+                fixture.buildIndex();
                 Call<?> early = childFirst ? child.submit(child.transaction::commit) : null;
                 parent.prepare();
                 Call<?> commit = early != null ? early : child.submit(child.transaction::commit);
@@ -267,7 +266,7 @@ class OnlineForeignKeyTest {
             children.execute(() -> fixture.tables.insertChild(children.transaction, 12, 2L));
             ForeignKeyFixture.Writer parent = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             fixture.register();
-            fixture.enforce();
+            fixture.buildIndex();
             ForeignKeyFixture.Writer other = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             other.execute(() -> fixture.tables.deleteParent(other.transaction, 2));
             Call<?> first = children.submit(children.transaction::commit);
@@ -296,7 +295,7 @@ class OnlineForeignKeyTest {
             ForeignKeyFixture.Writer deleter = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             deleter.execute(() -> fixture.tables.deleteParent(deleter.transaction, 1));
             fixture.register();
-            fixture.enforce();
+            fixture.buildIndex();
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, deleter.submit(deleter.transaction::commit));
             ForeignKeyFixture.Writer again = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             again.execute(() -> fixture.tables.deleteParent(again.transaction, 1));
@@ -306,12 +305,51 @@ class OnlineForeignKeyTest {
         }
     }
 
+    /** The children lie on both sides of the build cursor, or all beyond it. */
+    @ParameterizedTest
+    @EnumSource(
+            value = ReferentialAction.class,
+            names = {"NO_ACTION", "RESTRICT", "CASCADE", "SET_NULL"})
+    void enforcesKeyWhileItsIndexIsBuilt(ReferentialAction action) {
+        for (int steps = 0; steps < 3; steps++) {
+            JobOptions options = JobOptions.DEFAULT.withStepRows(2);
+            try (OnlineForeignKeyFixture fixture = new OnlineForeignKeyFixture(
+                    new ForeignKeyFixture.KeyOptions(false, action, ReferentialAction.NO_ACTION, false),
+                    new TestDatabase(1, options))) {
+                fixture.tables.load(
+                        new long[] {1, 2, 3, 4}, new long[][] {{10, 2}, {11, 1}, {12, 1}, {13, 2}, {14, 3}});
+                fixture.register();
+                for (int i = 0; i < steps; i++) {
+                    new ManualBuild(fixture.db, new ObjectName("public", "FK"), options).step();
+                }
+                fixture.commit(transaction -> fixture.tables.deleteParent(transaction, 4));
+                fixture.commit(transaction -> {
+                    fixture.tables.deleteChild(transaction, 14);
+                    fixture.tables.deleteParent(transaction, 3);
+                });
+                Consumer<Transaction> delete = transaction -> fixture.tables.deleteParent(transaction, 1);
+                switch (action) {
+                    case NO_ACTION -> fixture.assertFails(ErrorCode.FOREIGN_KEY_VIOLATION, delete);
+                    case RESTRICT -> fixture.assertFails(ErrorCode.RESTRICT_VIOLATION, delete);
+                    default -> fixture.commit(delete);
+                }
+                fixture.finish(JobPhase.DONE);
+                long parent = action == ReferentialAction.SET_NULL ? -1 : 1;
+                assertEquals(
+                        action == ReferentialAction.CASCADE
+                                ? Map.of(10L, 2L, 13L, 2L)
+                                : Map.of(10L, 2L, 11L, parent, 12L, parent, 13L, 2L),
+                        fixture.tables.children());
+            }
+        }
+    }
+
     @Test
     void actionsRunBeforeTheRowsAreValidated() {
         try (OnlineForeignKeyFixture fixture = onDelete(ReferentialAction.CASCADE)) {
             fixture.tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 1}, {12, 2}, {13, 7}});
             fixture.register();
-            fixture.enforce();
+            fixture.buildIndex();
             fixture.commit(transaction -> fixture.tables.deleteParent(transaction, 1));
             assertEquals(Map.of(12L, 2L, 13L, 7L), fixture.tables.children());
             fixture.finishWithOrphan(13, "(P) = (7)");
@@ -329,7 +367,7 @@ class OnlineForeignKeyTest {
                 writer.execute(() -> fixture.tables.insertChild(writer.transaction, 12, 5L));
             }
             fixture.register();
-            fixture.enforce();
+            fixture.buildIndex();
             if (!wroteBefore) {
                 writer.execute(() -> fixture.tables.insertChild(writer.transaction, 12, 5L));
             }
@@ -349,9 +387,9 @@ class OnlineForeignKeyTest {
             writer.execute(() -> fixture.tables.insertChild(writer.transaction, 11, 7L));
             fixture.register();
             Changes changes = writer.transaction.state().changes();
-            fixture.enforce();
+            fixture.buildIndex();
             assertThrows(
-                    LateForeignKeys.AddedException.class,
+                    ConcurrentRegistrations.MissedException.class,
                     () -> fixture.db.database.pipeline().prepare(changes, Durability.DEFAULT, null, null, before));
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, writer.submit(writer.transaction::commit));
             fixture.finish(JobPhase.DONE);
@@ -363,7 +401,7 @@ class OnlineForeignKeyTest {
         try (OnlineForeignKeyFixture fixture = fixture(false)) {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
             fixture.register();
-            fixture.enforce();
+            fixture.buildIndex();
             ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             writer.execute(() -> fixture.tables.insertChild(writer.transaction, 11, 1L));
             writer.prepare();
@@ -382,7 +420,7 @@ class OnlineForeignKeyTest {
     /** The state of the foreign key when the test intervenes. */
     enum Stage {
         BUILDING,
-        ENFORCED_IN_THE_TIP,
+        INDEXED_IN_THE_TIP,
         VALIDATING,
         PUBLIC_IN_THE_TIP
     }
@@ -393,10 +431,10 @@ class OnlineForeignKeyTest {
         fixture.register();
         switch (stage) {
             case BUILDING -> {}
-            case ENFORCED_IN_THE_TIP -> fixture.prepareEnforcement();
-            case VALIDATING -> fixture.enforce();
+            case INDEXED_IN_THE_TIP -> fixture.prepareIndex();
+            case VALIDATING -> fixture.buildIndex();
             case PUBLIC_IN_THE_TIP -> {
-                fixture.enforce();
+                fixture.buildIndex();
                 fixture.run();
             }
         }

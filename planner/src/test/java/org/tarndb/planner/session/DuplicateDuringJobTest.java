@@ -57,9 +57,7 @@ class DuplicateDuringJobTest {
             assertEquals(
                     ErrorCode.UNIQUE_VIOLATION,
                     assertThrows(TarnException.class, () -> client.run(insert)).code());
-            if (statement.startsWith("CREATE")) {
-                client.run(insert + " ON CONFLICT DO NOTHING");
-            }
+            client.run(insert + " ON CONFLICT DO NOTHING");
         }
 
         client.run("ALTER JOB " + job + " SET (max_rows_per_second = DEFAULT)");

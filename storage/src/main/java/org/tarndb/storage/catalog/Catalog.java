@@ -419,7 +419,7 @@ public final class Catalog {
      */
     public Catalog withActivatedIndex(IndexDef index) {
         TableDef table = requireTable(index.tableId());
-        return withTable(index.isReplacement() ? table.withoutIndex(index.id()) : table.withActivatedIndex(index));
+        return withTable(index.isReplacement() ? table.withoutIndex(index.id()) : table.withIndex(index.asActive()));
     }
 
     public Catalog withoutIndex(IndexDef index) {

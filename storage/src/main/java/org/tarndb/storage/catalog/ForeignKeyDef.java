@@ -101,11 +101,6 @@ public record ForeignKeyDef(
         return state == ForeignKeyState.ACTIVE;
     }
 
-    /** Returns whether new writes are checked against the constraint. */
-    public boolean isEnforced() {
-        return state != ForeignKeyState.BUILDING;
-    }
-
     public boolean referencesPrimaryKey() {
         return referencedIndexId == PRIMARY_KEY;
     }

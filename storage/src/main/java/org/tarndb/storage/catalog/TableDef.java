@@ -522,15 +522,6 @@ public final class TableDef implements SchemaObject {
                 .build();
     }
 
-    /** Returns a copy in which the index is active and foreign keys that were waiting for it are enforced. */
-    TableDef withActivatedIndex(IndexDef index) {
-        List<ForeignKeyDef> keys = new ArrayList<>(foreignKeys);
-        keys.replaceAll(key -> key.supportingIndexId() == index.id() && !key.isEnforced()
-                ? key.withState(ForeignKeyState.VALIDATING)
-                : key);
-        return withIndex(index.asActive()).toBuilder().foreignKeys(keys).build();
-    }
-
     /** Returns the index that is being built to replace the specified index, or null. */
     public @Nullable IndexDef replacementOf(long indexId) {
         for (IndexDef index : indexes) {

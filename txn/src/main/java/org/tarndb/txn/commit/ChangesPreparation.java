@@ -241,7 +241,7 @@ final class ChangesPreparation implements Preparation {
 
     @Override
     public DatabaseVersion applyTo(DatabaseVersion tip) {
-        requireNoLateForeignKeys(tip);
+        requireNoMissedRegistration(tip);
         validate(tip);
         DatabaseVersion version = applyHeapChanges(tip);
         for (int i = 0; i < spilled.size(); i++) {
@@ -272,12 +272,12 @@ final class ChangesPreparation implements Preparation {
         return rebased;
     }
 
-    private void requireNoLateForeignKeys(DatabaseVersion tip) {
+    private void requireNoMissedRegistration(DatabaseVersion tip) {
         Catalog checked = checkedCatalog;
         if (checked != null
                 && checked != tip.catalog()
-                && !LateForeignKeys.between(checked, tip.catalog(), allRows).isEmpty()) {
-            throw new LateForeignKeys.AddedException();
+                && !ConcurrentRegistrations.between(checked, tip.catalog(), allRows).isEmpty()) {
+            throw new ConcurrentRegistrations.MissedException();
         }
     }
 

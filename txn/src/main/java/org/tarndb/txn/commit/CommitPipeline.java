@@ -42,6 +42,7 @@ public final class CommitPipeline implements Journal.Listener {
     private final boolean replicated;
     private final Set<ActiveTransaction> activeTransactions = ConcurrentHashMap.newKeySet();
     private final Map<Long, KeyHints> keyHints = new ConcurrentHashMap<>();
+    private final List<WriteDelay> writeDelays = new CopyOnWriteArrayList<>();
     private final List<Runnable> roleListeners = new CopyOnWriteArrayList<>();
     private final LongUnaryOperator deadlines = this::deadlineNanos;
 
@@ -183,7 +184,7 @@ public final class CommitPipeline implements Journal.Listener {
 
     /**
      * Acquires the commit latch until the same thread calls {@link #releaseLatch}. An index build uses this to catch up
-     * with fast writers, and usually holds the latch for less than a millisecond at a time.
+     * with fast writers, and holds the latch for less than a millisecond at a time.
      */
     public void holdLatch() {
         latch.lock();
@@ -208,7 +209,7 @@ public final class CommitPipeline implements Journal.Listener {
     /**
      * Prepares changes that were checked against the foreign keys of {@code checkedCatalog}.
      *
-     * @throws LateForeignKeys.AddedException if the tip enforces additional foreign keys on the changed tables; nothing
+     * @throws ConcurrentRegistrations.MissedException if the tip enforces additional foreign keys on the changed tables; nothing
      *     is prepared
      */
     public PendingCommit prepare(
@@ -236,6 +237,11 @@ public final class CommitPipeline implements Journal.Listener {
     /** Returns the hints of the running unique index builds by index ID. A build adds and removes its own. */
     public Map<Long, KeyHints> keyHints() {
         return keyHints;
+    }
+
+    /** Returns the delays that committers must observe. A job adds and removes its own. */
+    public List<WriteDelay> writeDelays() {
+        return writeDelays;
     }
 
     @Override

@@ -107,10 +107,6 @@ public final class ForeignKeyEnforcer {
 
     private void trackReferences(TableDef table, byte @Nullable [] rowKey, byte @Nullable [] oldRow, byte[] newRow) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
-            // Rejecting an orphan needs no supporting index, and keeps it from failing the job that builds one.
-            if (!foreignKey.isEnforced() && foreignKey.deferrable()) {
-                continue;
-            }
             ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
             boolean notValid = foreignKey.state() == ForeignKeyState.NOT_VALID;
             // As in PostgreSQL, only a transaction's first update of a row can keep a missing reference.
@@ -139,9 +135,6 @@ public final class ForeignKeyEnforcer {
 
     private void trackKeyRemoval(TableDef table, byte[] rowKey, byte[] oldRow, byte @Nullable [] newRow) {
         for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
-            if (!reference.key().isEnforced()) {
-                continue;
-            }
             ForeignKeyMapping mapping = mapping(reference);
             byte[] key = mapping.keyOf(oldRow);
             if (key == null || (newRow != null && keepsKey(mapping, key, oldRow, newRow))) {
@@ -252,7 +245,7 @@ public final class ForeignKeyEnforcer {
         for (int i = 0; i < writeSet.tableCount(); i++) {
             TableDef table = catalog.table(writeSet.tableId(i));
             if (table != null) {
-                collect(catalog, table, writeSet, key -> key.isEnforced() && filter.test(key));
+                collect(catalog, table, writeSet, filter);
             }
         }
     }

@@ -142,7 +142,7 @@ final class ForeignKeyMapping {
                 referencing,
                 supportingIndex,
                 prefixes,
-                prefixes.size() == 1 ? null : row -> Arrays.equals(existingReference(row), referencedKey));
+                row -> Arrays.equals(existingReference(row), referencedKey));
     }
 
     /** Returns the prefix of the keys that have the given leading values, and then a text followed by a space. */

@@ -65,6 +65,21 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
         return new ReferencedKey(table, indexId, columns);
     }
 
+    /** Returns the definition of a validated foreign key to this key. */
+    public ForeignKeyDef define(long id, ForeignKeySpec spec, long supportingIndexId) {
+        return new ForeignKeyDef(
+                id,
+                spec.name(),
+                columns,
+                table.id(),
+                indexId,
+                spec.onDelete(),
+                spec.onUpdate(),
+                spec.deferrable(),
+                spec.initiallyDeferred(),
+                supportingIndexId);
+    }
+
     private static List<Integer> primaryKey(TableDef table) {
         if (!table.hasPrimaryKey()) {
             throw new TarnException(

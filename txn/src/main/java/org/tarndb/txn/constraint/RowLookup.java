@@ -1,5 +1,7 @@
 package org.tarndb.txn.constraint;
 
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.catalog.IndexDef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,7 +24,8 @@ import org.tarndb.txn.view.WriteSet;
  *
  * @param index the index to search, or null for the primary key
  * @param prefixes the prefixes, none of which starts with another
- * @param filter the condition that a row must also satisfy, or null
+ * @param filter the exact condition for a match, or null if the prefixes decide. With a filter, the lookup also scans
+ *     the rows that the index does not cover yet.
  */
 record RowLookup(
         TableDef table,
@@ -49,32 +52,26 @@ record RowLookup(
         return found.isEmpty() ? null : found.get(0);
     }
 
-    /** Returns the first match in the version, or null. An incomplete index may miss rows. */
+    /** Returns the first match in the version, or null. */
     @Nullable
     FoundRow firstIn(DatabaseVersion version) {
         TableVersion found = version.table(table.id());
-        IndexVersion entries = found == null || index == null
-                ? null
-                : found.index(index.index().id());
-        if (found == null || (index != null && entries == null)) {
-            return null;
-        }
         List<FoundRow> first = new ArrayList<>(1);
-        scan(
-                entries == null ? found.rows() : entries.entries(),
-                found.rows(),
-                SortedStore.empty(),
-                row -> !first.add(row));
+        if (found != null) {
+            search(found, entriesIn(found), SortedStore.empty(), () -> {}, row -> !first.add(row));
+        }
         return first.isEmpty() ? null : first.get(0);
     }
 
     /** Returns whether the index exists and is fully built in the version. */
     boolean isCompleteIn(DatabaseVersion version) {
         TableVersion found = version.table(table.id());
-        IndexVersion entries = found == null || index == null
-                ? null
-                : found.index(index.index().id());
+        IndexVersion entries = found == null ? null : entriesIn(found);
         return index == null || (entries != null && entries.isComplete());
+    }
+
+    private @Nullable IndexVersion entriesIn(TableVersion data) {
+        return index == null ? null : data.index(index.index().id());
     }
 
     /** Visits the matches in the version merged with the write set. The action's own writes are not visited. */
@@ -109,17 +106,44 @@ record RowLookup(
         if (found.rows().isEmpty()) {
             return; // All rows are in the write set.
         }
-        SortedStore keys = index == null ? found.rows() : entries(statement, found, index);
-        scan(keys, found.rows(), except.changesOf(table.id()), visitor);
+        long indexId = index == null ? IndexDef.NO_INDEX : index.index().id();
+        SortedStore built = statement.changes().builtIndexes().get(indexId);
+        IndexVersion entries = built == null ? entriesIn(found) : new IndexVersion(indexId, built, BuildCursor.END);
+        search(found, entries, except.changesOf(table.id()), statement::throwIfCancelled, visitor);
+    }
+
+    /** Visits the matches among the index entries, and then among the rows beyond the build cursor. */
+    private void search(
+            TableVersion data,
+            @Nullable IndexVersion entries,
+            SortedStore skipped,
+            Runnable cancellationCheck,
+            Predicate<FoundRow> visitor) {
+        if (index == null) {
+            scan(data.rows(), data.rows(), skipped, visitor);
+            return;
+        }
+        boolean stopped = entries != null && !scan(entries.entries(), data.rows(), skipped, visitor);
+        if (stopped || filter == null || (entries != null && entries.isComplete())) {
+            return;
+        }
+        KeyRange unindexed = new KeyRange(entries == null ? null : entries.cursor().key(), false, null, true);
+        for (Cursor<byte[]> rows = data.rows().uncachedCursor(unindexed); rows.next(); ) {
+            cancellationCheck.run();
+            byte[] row = rows.value();
+            if (filter.test(row) && skipped.get(rows.key()) == null && !visitor.test(new FoundRow(rows.key(), row))) {
+                return;
+            }
+        }
     }
 
     /**
-     * Visits the matches until the visitor returns false.
+     * Visits the matches under the prefixes. Returns false as soon as the visitor does.
      *
      * @param keys the index entries of {@code rows}, or the rows themselves if there is no index
      * @param skipped a store with the keys of the rows to leave out
      */
-    private void scan(SortedStore keys, SortedStore rows, SortedStore skipped, Predicate<FoundRow> visitor) {
+    private boolean scan(SortedStore keys, SortedStore rows, SortedStore skipped, Predicate<FoundRow> visitor) {
         for (byte[] prefix : prefixes) {
             Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
             while (cursor.next()) {
@@ -131,20 +155,11 @@ record RowLookup(
                 if (row != WriteSet.DELETED
                         && (filter == null || filter.test(row))
                         && !visitor.test(new FoundRow(key, row))) {
-                    return;
+                    return false;
                 }
             }
         }
-    }
-
-    /** Returns the index entries, preferring those that this transaction built. */
-    private static SortedStore entries(RunningStatement statement, TableVersion table, IndexEntries index) {
-        SortedStore built = statement.changes().builtIndexes().get(index.index().id());
-        if (built != null) {
-            return built;
-        }
-        IndexVersion version = table.index(index.index().id());
-        return version == null ? SortedStore.empty() : version.entries();
+        return true;
     }
 
     private static byte[] requireRow(byte @Nullable [] row) {

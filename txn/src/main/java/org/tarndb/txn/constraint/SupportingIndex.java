@@ -1,5 +1,10 @@
 package org.tarndb.txn.constraint;
 
+import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ForeignKeyState;
+import java.util.SortedMap;
+import org.tarndb.txn.ddl.CatalogChange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -28,6 +33,26 @@ public final class SupportingIndex {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /**
+     * Returns the changes that register a foreign key for validation by a job.
+     *
+     * @param key the key, with an unused ID for its supporting index in case the table has no suitable one
+     * @param options the settings for the build of that index
+     */
+    public static List<CatalogChange> register(TableDef table, ForeignKeyDef key, SortedMap<String, String> options) {
+        ForeignKeyDef registered = key.withState(ForeignKeyState.VALIDATING);
+        OptionalLong existing = find(table, key.columns());
+        if (existing.isPresent()) {
+            return List.of(
+                    new CatalogChange.AddForeignKey(table.id(), registered.withSupportingIndex(existing.getAsLong())));
+        }
+        IndexShape shape = spec(key.name(), key.columns()).shape();
+        IndexDef index = new IndexDef(key.supportingIndexId(), key.name(), table.id(), shape, true, IndexState.BUILDING);
+        return List.of(
+                new CatalogChange.CreateIndex(index.withOptions(options)),
+                new CatalogChange.AddForeignKey(table.id(), registered));
     }
 
     /** Returns the specification of a new supporting index, named after its foreign key. */

@@ -190,9 +190,17 @@ public sealed interface CatalogChange {
         }
     }
 
-    /** Creates an active index, or registers an index for an online build. */
+    /**
+     * Creates an active index, or registers an index for an online build.
+     *
+     * @param background whether each node builds the entries of an active index after the commit, as followers do
+     */
     @Stored(11)
-    record CreateIndex(@Stored(1) IndexDef index) implements CatalogChange {
+    record CreateIndex(@Stored(1) IndexDef index, @Stored(2) boolean background) implements CatalogChange {
+        public CreateIndex(IndexDef index) {
+            this(index, false);
+        }
+
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withIndex(index);

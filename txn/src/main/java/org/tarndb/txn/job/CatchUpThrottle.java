@@ -1,5 +1,8 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.storage.env.Signal;
+import org.tarndb.txn.commit.WriteDelay;
+import org.jspecify.annotations.Nullable;
 import java.util.function.Consumer;
 import java.util.function.DoubleToLongFunction;
 import org.tarndb.storage.env.Clock;
@@ -16,8 +19,8 @@ import org.tarndb.txn.index.RowGate;
  * again. The number of rounds is therefore logarithmic in the initial backlog.
  *
  * <p>Short slices hardly slow a writer that commits rarely but much, and they do not shorten the comparison of runs
- * after a compaction. If the rounds stop shrinking, the slices are therefore <em>stretched</em> until one covers a
- * whole round and the installation.
+ * after a compaction. If the rounds stop shrinking, the job therefore also imposes a growing {@link WriteDelay} on the
+ * commits to its table, until the step is installed.
  */
 final class CatchUpThrottle implements StepTree.Listener {
     /** The number of rounds after which the step is abandoned and retried with fewer rows. */
@@ -32,13 +35,14 @@ final class CatchUpThrottle implements StepTree.Listener {
     /** The increase in latch share after each failed attempt to install the step. */
     private static final int PERCENT_PER_FAILED_INSTALL = 20;
 
-    /** The number of stalled rounds that are tolerated. Each further one makes the slices four times as long. */
+    /** The number of stalled rounds that are tolerated. Each further one makes the write delay four times as long. */
     private static final int FREE_STALLS = 3;
 
-    /** The ratio of a round to its shortest stretched slice, which limits the number of long rounds. */
-    private static final int MAX_SLICES_PER_ROUND = 64;
+    private static final long MIN_DELAY_NANOS = 16_000;
+    private static final long MAX_DELAY_NANOS = 1_000_000;
 
     private final CommitPipeline pipeline;
+    private final long tableId;
     private final Clock clock;
     private final JobProgress progress;
     private final long sliceNanos;
@@ -51,7 +55,7 @@ final class CatchUpThrottle implements StepTree.Listener {
     private int stalls;
 
     private long shortestRoundNanos = Long.MAX_VALUE;
-    private long stretchedNanos;
+    private @Nullable WriteDelay delay;
     private double load;
     /** The time per changed row in the fastest round. Slower rounds may have been descheduled. */
     private long nanosPerChange = Long.MAX_VALUE;
@@ -79,8 +83,9 @@ final class CatchUpThrottle implements StepTree.Listener {
     private long idleAtLastSkip;
 
     CatchUpThrottle(
-            CommitPipeline pipeline, Clock clock, JobProgress progress, long sliceNanos, DoubleToLongFunction check) {
+            CommitPipeline pipeline, long tableId, Clock clock, JobProgress progress, long sliceNanos, DoubleToLongFunction check) {
         this.pipeline = pipeline;
+        this.tableId = tableId;
         this.clock = clock;
         this.progress = progress;
         this.sliceNanos = sliceNanos;
@@ -92,7 +97,6 @@ final class CatchUpThrottle implements StepTree.Listener {
         rounds = 0;
         failedInstalls = 0;
         stalls = 0;
-        stretchedNanos = sliceNanos;
         shortestRoundNanos = Long.MAX_VALUE;
         load = 0;
         sharePercent = 0;
@@ -100,23 +104,27 @@ final class CatchUpThrottle implements StepTree.Listener {
         heldNanos = 0;
     }
 
-    /** Counts a round and returns false if the step should be abandoned. Takes the latch if slices are stretched. */
+    /** Counts a round and returns false if the step should be abandoned. */
     boolean nextRound() {
-        if (isStretched() && !holding) {
-            hold();
-        }
         return rounds++ < MAX_ROUNDS;
     }
 
-    /** Releases the latch if it is held. */
+    /** Lifts the write delay, if any. */
     void endStep() {
-        if (holding) {
-            release();
+        if (delay != null) {
+            pipeline.writeDelays().remove(delay);
+            delay.lifted().set();
+            delay = null;
         }
     }
 
-    private boolean isStretched() {
-        return stalls > FREE_STALLS;
+    private void increaseDelay() {
+        WriteDelay previous = delay;
+        delay = previous == null
+                ? new WriteDelay(tableId, MIN_DELAY_NANOS, new Signal())
+                : new WriteDelay(tableId, Math.min(MAX_DELAY_NANOS, 4 * previous.nanosPerRow()), previous.lifted());
+        pipeline.writeDelays().remove(previous);
+        pipeline.writeDelays().add(delay);
     }
 
     /** Returns the percentage of the next round for which the job will hold the latch. */
@@ -126,7 +134,7 @@ final class CatchUpThrottle implements StepTree.Listener {
 
     /** Returns the fraction of this round that the job must spend working for the rounds to keep halving. */
     double minDutyCycle() {
-        return sharePercent > 0 || isStretched() ? 1 : Math.min(1, 2 * load);
+        return sharePercent > 0 || delay != null ? 1 : Math.min(1, 2 * load);
     }
 
     /** Excludes time spent sleeping from the round's work time. */
@@ -145,7 +153,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         roundStartNanos = now;
         heldNanos = 0;
         idleNanos = 0;
-        switchAtNanos = holding ? switchAtNanos : now;
+        switchAtNanos = now;
         changes = 0;
         rowsProcessed = 0;
         markSkip(now);
@@ -162,7 +170,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         if (rowsProcessed++ % RowGate.CHECK_ROWS == 0) {
             recordSleep(check.applyAsLong(minDutyCycle()));
         }
-        if (isStretched() || (sharePercent > 0 && rowsProcessed % CLOCK_INTERVAL == 0)) {
+        if (sharePercent > 0 && rowsProcessed % CLOCK_INTERVAL == 0) {
             toggleLatchIfDue();
         }
     }
@@ -179,9 +187,7 @@ final class CatchUpThrottle implements StepTree.Listener {
     }
 
     private void checkDuringSlowWork() {
-        if (isStretched()) {
-            toggleLatchIfDue();
-        } else if (holding) {
+        if (holding) {
             release();
         }
         recordSleep(check.applyAsLong(minDutyCycle()));
@@ -209,7 +215,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         }
         if (holding) {
             release();
-            switchAtNanos = now + (isStretched() ? sliceNanos : sliceNanos * (100 - sharePercent) / sharePercent);
+            switchAtNanos = now + sliceNanos * (100 - sharePercent) / sharePercent;
         } else {
             hold();
             idleNanos += heldSinceNanos - now;
@@ -220,18 +226,17 @@ final class CatchUpThrottle implements StepTree.Listener {
         pipeline.holdLatch();
         holding = true;
         heldSinceNanos = clock.nanoTime();
-        switchAtNanos = heldSinceNanos + (isStretched() ? stretchedNanos : sliceNanos);
+        switchAtNanos = heldSinceNanos + sliceNanos;
     }
 
-    /** Computes the latch share of the next round. A stretched slice continues, so that the step can be installed. */
+    /** Releases the latch, and computes the latch share and the write delay of the next round. */
     void endRound() {
-        if (holding && !isStretched()) {
+        if (holding) {
             release();
         }
         long roundNanos = clock.nanoTime() - roundStartNanos;
         if (roundNanos > shortestRoundNanos - shortestRoundNanos / 4 && ++stalls > FREE_STALLS) {
-            stretchedNanos =
-                    Math.min(Long.MAX_VALUE / 8, Math.max(4 * stretchedNanos, roundNanos / MAX_SLICES_PER_ROUND));
+            increaseDelay();
         }
         shortestRoundNanos = Math.min(shortestRoundNanos, roundNanos);
         long workNanos = roundNanos - idleNanos;

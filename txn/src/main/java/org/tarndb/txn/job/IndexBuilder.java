@@ -63,7 +63,7 @@ final class IndexBuilder {
         this.progress = progress;
         this.options = options;
         this.sortSpace = sortSpace;
-        this.throttle = new CatchUpThrottle(pipeline, clock, progress, options.sliceNanos(), pacer::check);
+        this.throttle = new CatchUpThrottle(pipeline, index.tableId(), clock, progress, options.sliceNanos(), pacer::check);
         this.clock = clock;
         this.pacer = pacer;
 
@@ -213,11 +213,18 @@ final class IndexBuilder {
     StepOutcome activate() {
         long epoch = pipeline.epoch();
         StepOutcome violation = pipeline.isReplicated() && index.unique() ? verifyUniqueness() : null;
-        return violation != null
-                ? violation
-                : prepare(
-                        new CatalogChange.ActivateIndex(index),
-                        state -> state.index().isComplete() && pipeline.epoch() == epoch);
+        if (violation != null) {
+            return violation;
+        }
+        StepOutcome outcome = CatalogCommit.prepareIf(pipeline, tip -> {
+            BuildState state = BuildState.find(tip, index);
+            return state != null && state.index().isComplete() && pipeline.epoch() == epoch
+                    ? List.of(new CatalogChange.ActivateIndex(index))
+                    : null;
+        });
+        return outcome instanceof StepOutcome.Dropped && BuildState.find(pipeline.tip(), index) != null
+                ? new StepOutcome.Retry()
+                : outcome;
     }
 
     /**
@@ -236,21 +243,6 @@ final class IndexBuilder {
             return outcome instanceof StepOutcome.Retry
                     ? new StepOutcome.WaitFor(pipeline.tip().csn())
                     : outcome;
-        }
-    }
-
-    private StepOutcome prepare(CatalogChange change, Predicate<BuildState> precondition) {
-        CatalogCommit commit = new CatalogCommit(tip -> {
-            BuildState state = BuildState.find(tip, index);
-            if (state == null || !precondition.test(state)) {
-                throw new StepCommit.AbandonedException(new StepCommit.Cause.Stale());
-            }
-            return List.of(change);
-        });
-        try {
-            return new StepOutcome.Prepared(pipeline.prepare(commit, null));
-        } catch (StepCommit.AbandonedException e) {
-            return BuildState.find(pipeline.tip(), index) == null ? new StepOutcome.Dropped() : new StepOutcome.Retry();
         }
     }
 

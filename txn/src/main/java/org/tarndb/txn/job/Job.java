@@ -440,23 +440,9 @@ public final class Job {
         return current == null ? null : target.optionsIn(current);
     }
 
-    private void apply(JobSettings changed) {
+    /** Applies settings on this node without storing them. */
+    void apply(JobSettings changed) {
         pacer.setSettings(changed);
-        wakeWaiters();
-    }
-
-    /**
-     * Pauses the job until {@link #resume()}. The job stops scanning and installs the entries it has, which writers
-     * keep maintaining. Use {@link #alter} for a pause that survives a restart.
-     */
-    public void pause() {
-        pacer.setPaused(true);
-        wakeWaiters();
-    }
-
-    /** Ends a pause without changing the stored settings. */
-    public void resume() {
-        pacer.setPaused(false);
         wakeWaiters();
     }
 

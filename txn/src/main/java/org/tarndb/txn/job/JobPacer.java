@@ -21,7 +21,8 @@ import org.tarndb.txn.index.RowGate;
  * <p>The CPU limit applies while this process saturates the processors and the database is in use. The job then
  * alternates between working and sleeping. Sharing the CPU with other processes is left to the operating system.
  *
- * <p>Any thread may read or change the settings and the pause flag, and call {@link #wake}. Only the job thread may call the other methods.
+ * <p>Any thread may read or change the settings, and call {@link #wake}. Only the job thread may call the other
+ * methods.
  */
 class JobPacer implements RowGate {
     /** The longest scan of one step, which bounds how long the step retains an old version. */
@@ -46,7 +47,6 @@ class JobPacer implements RowGate {
     private final Cancellation cancellation;
 
     private volatile JobSettings settings = JobSettings.DEFAULT;
-    private volatile boolean paused;
     private volatile Signal wakeup = new Signal();
 
     // Current scan
@@ -93,22 +93,17 @@ class JobPacer implements RowGate {
     /** Applies new settings immediately, even to a wait that is in progress. */
     void setSettings(JobSettings newSettings) {
         settings = newSettings;
-        setPaused(newSettings.paused());
+        wakeup.set();
     }
 
     boolean isPaused() {
-        return paused;
-    }
-
-    void setPaused(boolean newPaused) {
-        paused = newPaused;
-        wakeup.set();
+        return settings.paused();
     }
 
     /** Blocks while the job is paused. */
     void awaitResume() {
-        while (paused) {
-            await(JobWait.Reason.RESUME, Waits.NO_DEADLINE, () -> !paused);
+        while (isPaused()) {
+            await(JobWait.Reason.RESUME, Waits.NO_DEADLINE, () -> !isPaused());
             progress.resetRate();
             scanEndNanos = env.clock().nanoTime();
             cancellation.throwIfCancelled();
@@ -179,7 +174,7 @@ class JobPacer implements RowGate {
             endBatch();
             rowsLeftInBatch = awaitBatch();
         }
-        if (expired || paused) {
+        if (expired || isPaused()) {
             endBatch();
             return 0;
         }
@@ -239,7 +234,7 @@ class JobPacer implements RowGate {
 
     /** Waits until the next batch is due and returns its row count, or 0 if the job is paused. */
     private long awaitBatch() {
-        while (!paused) {
+        while (!isPaused()) {
             if (isLimitChanged()) {
                 activeLimit = settings.maxRowsPerSecond();
                 batchEndNanos = new long[(int) Math.min(activeLimit, MAX_BATCHES_PER_SECOND)];
@@ -261,7 +256,7 @@ class JobPacer implements RowGate {
                 // This rounding makes any n consecutive batches add up to exactly the limit.
                 return (slot + 1L) * activeLimit / batches - slot * activeLimit / batches;
             }
-            await(JobWait.Reason.RATE_LIMIT, now + delayNanos, () -> paused || isLimitChanged());
+            await(JobWait.Reason.RATE_LIMIT, now + delayNanos, () -> isPaused() || isLimitChanged());
             workStartNanos = env.clock().nanoTime();
             check();
         }

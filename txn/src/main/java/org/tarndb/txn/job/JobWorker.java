@@ -100,7 +100,7 @@ final class JobWorker implements Runnable {
         } catch (RuntimeException | Error cause) {
             hints.close();
             TarnException e = asJobError(cause);
-            if (!pipeline.isReplicated() || stop.isCancelled() || !job.existsIn(pipeline.confirmed())) {
+            if (!isLocalBuild() || stop.isCancelled() || !job.existsIn(pipeline.confirmed())) {
                 throw e;
             }
             if (e.code() == ErrorCode.READ_ONLY_TRANSACTION) {
@@ -113,6 +113,11 @@ final class JobWorker implements Runnable {
             }
             return false;
         }
+    }
+
+    /** Returns whether an index can be active before this node has built it. */
+    private boolean isLocalBuild() {
+        return pipeline.isReplicated() || job.isDoneIn(pipeline.confirmed());
     }
 
     /** Starts a scan that is followed by {@code remaining - 1} others. A new foreign key reports each scan in full. */
@@ -299,14 +304,12 @@ final class JobWorker implements Runnable {
             if (!finalizeEntries(index)) {
                 return false;
             }
-            if (pipeline.isReplicated()) {
-                BuildState state = BuildState.find(pipeline.confirmed(), index);
-                if (state != null && state.isActive()) {
-                    return true;
-                }
-                if (!awaitQuorum(index)) {
-                    return false;
-                }
+            BuildState state = BuildState.find(pipeline.confirmed(), index);
+            if (state != null && state.isActive()) {
+                return true;
+            }
+            if (pipeline.isReplicated() && !awaitQuorum(index)) {
+                return false;
             }
             outcome = builder.activate();
             if (outcome instanceof StepOutcome.Prepared prepared) {
@@ -376,7 +379,7 @@ final class JobWorker implements Runnable {
     private boolean finalizeEntries(IndexDef index) {
         BuildState state = BuildState.find(pipeline.tip(), index);
         Checkpointer checkpointer = state != null && state.rows().hasRuns() ? context.checkpointer() : null;
-        if (!progress.isBuilt(index.id()) && (checkpointer != null || pipeline.isReplicated())) {
+        if (!progress.isBuilt(index.id()) && (checkpointer != null || isLocalBuild())) {
             awaitDecided(JobWait.Reason.CHECKPOINT, pipeline.tip().csn());
             if (!isCompleteIn(pipeline.confirmed(), index)) {
                 return false;

@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.storage.version.DatabaseVersion;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -85,7 +86,7 @@ public final class Jobs implements AutoCloseable {
     public void resumeAll() {
         lock.lock();
         try {
-            resumeUnfinished();
+            resumeUnfinished(false);
             if (pipeline.isReplicated()) {
                 context.peers().share(() -> NodeProgress.encode(localProgress()));
                 pipeline.addRoleListener(running::signalChange);
@@ -107,7 +108,7 @@ public final class Jobs implements AutoCloseable {
         lock.lock();
         try {
             if (!closed && registrations == 0) {
-                resumeUnfinished();
+                resumeUnfinished(false);
             }
             jobs.values().stream()
                     .filter(job -> !job.isEnded())
@@ -118,17 +119,33 @@ public final class Jobs implements AutoCloseable {
         }
     }
 
+    /** Starts building the active indexes that commits have left incomplete. In a cluster, the coordinator does. */
+    public void completeIndexes() {
+        if (pipeline.isReplicated() || !pipeline.confirmed().hasIncompleteIndexes()) {
+            return;
+        }
+        lock.lock();
+        try {
+            if (!closed) {
+                resumeUnfinished(true);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     @GuardedBy("lock")
-    private void resumeUnfinished() {
+    private void resumeUnfinished(boolean onlyActive) {
         // Read before the catalog, so that a job that is just ending is not started again.
         Set<Long> started = jobs.values().stream()
                 .filter(job -> !job.isEnded())
                 .map(job -> job.id())
                 .collect(Collectors.toCollection(HashSet::new));
-        Catalog catalog = pipeline.confirmed().usableCatalog();
-        for (TableDef table : catalog.tables()) {
+        DatabaseVersion confirmed = pipeline.confirmed();
+        for (TableDef table : confirmed.usableCatalog().tables()) {
+            TableDef declared = Objects.requireNonNull(confirmed.catalog().table(table.id()));
             for (JobTarget target : unfinished(table)) {
-                if (started.add(target.id())) {
+                if ((!onlyActive || target.isDoneIn(declared)) && started.add(target.id())) {
                     Job job = new Job(
                             pipeline,
                             env,
@@ -381,7 +398,10 @@ public final class Jobs implements AutoCloseable {
             threads.removeIf(thread -> thread.ended().isSet());
             JobWorker worker = worker(job);
             try {
-                threads.add(env.threads().start("tarn-job-" + job.name().name(), worker));
+                threads.add(env.threads().start("tarn-job-" + job.name().name(), () -> {
+                    worker.run();
+                    completeIndexes();
+                }));
             } catch (RuntimeException | Error e) {
                 worker.end(new TarnException(
                         ErrorCode.OUT_OF_MEMORY,

@@ -181,10 +181,7 @@ abstract class Registration {
         };
     }
 
-    /**
-     * The registration for {@code ADD FOREIGN KEY ... ONLINE}. The key is enforced at once if an existing index starts
-     * with the referencing columns; otherwise a supporting index is built first.
-     */
+    /** The registration for {@code ADD FOREIGN KEY ... ONLINE}. The key is enforced at once. */
     static final class OfForeignKey extends Registration {
         private final ForeignKeySpec spec;
         private final long keyId;
@@ -214,31 +211,7 @@ abstract class Registration {
         List<CatalogChange> changes(Catalog catalog, TableDef table) {
             requireFreeConstraintName(table, spec.name());
             ReferencedKey referenced = ReferencedKey.find(catalog, table, spec);
-            OptionalLong supporting = SupportingIndex.find(table, referenced.columns());
-            List<CatalogChange> changes = new ArrayList<>();
-            if (supporting.isEmpty()) {
-
-                IndexShape shape =
-                        SupportingIndex.spec(spec.name(), referenced.columns()).shape();
-                changes.add(new CatalogChange.CreateIndex(
-                        new IndexDef(indexId, spec.name(), table.id(), shape, true, IndexState.BUILDING)
-                                .withOptions(options)));
-            }
-            changes.add(new CatalogChange.AddForeignKey(
-                    table.id(),
-                    new ForeignKeyDef(
-                            keyId,
-                            spec.name(),
-                            referenced.columns(),
-                            referenced.table().id(),
-                            referenced.indexId(),
-                            spec.onDelete(),
-                            spec.onUpdate(),
-                            spec.deferrable(),
-                            spec.initiallyDeferred(),
-                            supporting.orElse(indexId),
-                            supporting.isEmpty() ? ForeignKeyState.BUILDING : ForeignKeyState.VALIDATING)));
-            return changes;
+            return SupportingIndex.register(table, referenced.define(keyId, spec, indexId), options);
         }
 
         @Override

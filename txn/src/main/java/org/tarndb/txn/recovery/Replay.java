@@ -1,5 +1,6 @@
 package org.tarndb.txn.recovery;
 
+import org.tarndb.txn.view.WriteSet;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,8 @@ public final class Replay {
             ErrorCode.IO_ERROR,
             ErrorCode.OUT_OF_MEMORY);
 
-    /** The version that a record produced, and its transaction, if any. */
-    public record Commit(DatabaseVersion version, @Nullable TransactionId id) {}
+    /** The version that a record produced, its transaction, if any, and the rows that it wrote. */
+    public record Commit(DatabaseVersion version, @Nullable TransactionId id, WriteSet rows) {}
 
     private final SortSpace sorts;
     private final boolean follower;
@@ -50,7 +51,7 @@ public final class Replay {
             DatabaseVersion changed = follower
                     ? ChangeApplier.replay(version, commit.changes(), sorts)
                     : recover(version, commit.changes());
-            return new Commit(changed.withCommit(csn, CommitRecord.commitMicros(record)), commit.id());
+            return new Commit(changed.withCommit(csn, CommitRecord.commitMicros(record)), commit.id(), commit.changes().writeSet());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && error.code().sqlState().startsWith("22")) {
                 throw expressionError(csn, error);

@@ -261,6 +261,7 @@ public final class Replica {
         try (Pin pin = context.stores.pin()) {
             DatabaseVersion base = pipeline.tip();
             List<Replay.Commit> optimistic = replay(base, items);
+            optimistic.forEach(commit -> context.awaitJobs(commit.rows()));
             pipeline.underLatch(() -> {
                 // Only an index build step can have moved a follower's tip.
                 List<Replay.Commit> commits = pipeline.tip() == base ? optimistic : replay(pipeline.tip(), items);

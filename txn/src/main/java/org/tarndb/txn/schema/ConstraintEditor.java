@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.txn.ddl.JobConflicts;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -116,19 +117,8 @@ public final class ConstraintEditor {
             statement.requireUnaltered(referenced.table());
             referenced = ReferencedKey.find(statement.catalog(), table, spec);
         }
-        long supportingIndex = supportingIndex(table, spec.name(), referenced.columns());
-        ForeignKeyDef key = new ForeignKeyDef(
-                schema.nextId(),
-                spec.name(),
-                referenced.columns(),
-                referenced.table().id(),
-                referenced.indexId(),
-                spec.onDelete(),
-                spec.onUpdate(),
-                spec.deferrable(),
-                spec.initiallyDeferred(),
-                supportingIndex,
-                state);
+        long supportingIndex = supportingIndex(table, spec.name(), referenced.columns(), state);
+        ForeignKeyDef key = referenced.define(schema.nextId(), spec, supportingIndex).withState(state);
         if (key.isValidated()) {
             schema.defers(table, DdlPlan.Work.Kind.FOREIGN_KEY, key.name());
         }
@@ -236,13 +226,19 @@ public final class ConstraintEditor {
     }
 
     /** Returns the ID of an index that starts with the columns, creating one if necessary. */
-    private long supportingIndex(TableDef table, String name, List<Integer> columns) {
-        OptionalLong found = SupportingIndex.find(table, columns);
-        return found.isPresent()
-                ? found.getAsLong()
-                : schema.indexes()
-                        .createIndex(table, SupportingIndex.spec(name, columns))
-                        .id();
+    private long supportingIndex(TableDef table, String name, List<Integer> columns, ForeignKeyState state) {
+        return SupportingIndex.find(table, columns)
+                .orElseGet(() -> state == ForeignKeyState.NOT_VALID
+                        ? createBackgroundIndex(table, name, columns)
+                        : schema.indexes().createIndex(table, SupportingIndex.spec(name, columns)).id());
+    }
+
+    /** Creates a supporting index that is built after the commit. Until then, its foreign key scans the table. */
+    private long createBackgroundIndex(TableDef table, String name, List<Integer> columns) {
+        JobConflicts.requireNoJob(statement.currentTable(table));
+        IndexDef index = schema.indexes().newIndex(table.id(), SupportingIndex.spec(name, columns));
+        statement.changeCatalog(new CatalogChange.CreateIndex(index, true));
+        return index.id();
     }
 
     /** Renames a constraint and its index. Throws UNDEFINED_OBJECT or DUPLICATE_OBJECT. */
@@ -323,15 +319,14 @@ public final class ConstraintEditor {
         }
     }
 
-    /** Builds another index for each foreign key that uses an index to find its rows. */
+    /** Creates another index for each foreign key that uses an index to find its rows. */
     void replaceSupportingIndex(TableDef table, long indexId) {
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.supportingIndexId() == indexId) {
                 lockBothTables(new ForeignKeyReference(table, key));
-                IndexDef index = schema.indexes()
-                        .createIndex(statement.currentTable(table), SupportingIndex.spec(key.name(), key.columns()));
+                long replacementId = createBackgroundIndex(table, key.name(), key.columns());
                 statement.changeCatalog(
-                        new CatalogChange.AddForeignKey(table.id(), key.withSupportingIndex(index.id())));
+                        new CatalogChange.AddForeignKey(table.id(), key.withSupportingIndex(replacementId)));
             }
         }
     }

@@ -227,9 +227,18 @@ final class JobPlanner {
 
     private boolean hasNewKeys(IndexDef index) {
         IndexEntries entries = target.entries(index);
-        return (committed.index(index.id()) == null && !stores.containsKey(index.id()))
+        return (committed.index(index.id()) == null
+                        && !stores.containsKey(index.id())
+                        && !isBuiltAfterCommit(index))
                 || IntStream.range(0, target.columns().size())
                         .anyMatch(ordinal -> isRewritten(target.columnNumber(ordinal)) && entries.usesColumn(ordinal));
+    }
+
+    private boolean isBuiltAfterCommit(IndexDef index) {
+        return statement.changes().catalogChanges().stream()
+                .anyMatch(change -> change instanceof CatalogChange.CreateIndex create
+                        && create.background()
+                        && create.index().id() == index.id());
     }
 
     private boolean needsCheck(CheckDef check) {
@@ -315,27 +324,17 @@ final class JobPlanner {
 
     /** Makes writers enforce a key during the job. It has no actions, because the job may still fail. */
     private void addTemporaryKey(ForeignKeyDef key, List<Integer> columns) {
-        String name = committed.hasConstraint(key.name()) ? key.name() + "_" + key.id() : key.name();
-        OptionalLong supporting = SupportingIndex.find(committed, columns);
-        long indexId = supporting.orElseGet(schema::nextId);
-        if (supporting.isEmpty()) {
-            IndexShape shape = SupportingIndex.spec(name, columns).shape();
-            foreignKeys.add(new CatalogChange.CreateIndex(
-                    new IndexDef(indexId, name, target.id(), shape, true, IndexState.BUILDING)));
-        }
-        foreignKeys.add(new CatalogChange.AddForeignKey(
-                target.id(),
-                new ForeignKeyDef(
-                        key.id(),
-                        name,
-                        columns,
-                        key.referencedTableId(),
-                        key.referencedIndexId(),
-                        ReferentialAction.NO_ACTION,
-                        ReferentialAction.NO_ACTION,
-                        key.deferrable(),
-                        key.initiallyDeferred(),
-                        indexId,
-                        supporting.isEmpty() ? ForeignKeyState.BUILDING : ForeignKeyState.VALIDATING)));
+        ForeignKeyDef temporary = new ForeignKeyDef(
+                key.id(),
+                committed.hasConstraint(key.name()) ? key.name() + "_" + key.id() : key.name(),
+                columns,
+                key.referencedTableId(),
+                key.referencedIndexId(),
+                ReferentialAction.NO_ACTION,
+                ReferentialAction.NO_ACTION,
+                key.deferrable(),
+                key.initiallyDeferred(),
+                schema.nextId());
+        foreignKeys.addAll(SupportingIndex.register(committed, temporary, new TreeMap<>()));
     }
 }

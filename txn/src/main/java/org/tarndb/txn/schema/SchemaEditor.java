@@ -368,8 +368,7 @@ public final class SchemaEditor {
             }
             statement.requireUnaltered(table);
             for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
-                if (reference.key().isEnforced()
-                        && tables.stream()
+                if (tables.stream()
                                 .noneMatch(listed ->
                                         listed.id() == reference.table().id())) {
                     throw referencedError(table, reference);

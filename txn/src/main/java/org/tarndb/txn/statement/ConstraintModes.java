@@ -35,7 +35,7 @@ public final class ConstraintModes {
 
     /** Returns whether the key is checked at commit rather than at the end of each statement. */
     public boolean isDeferred(ForeignKeyDef key) {
-        if (!key.deferrable() || !key.isEnforced()) {
+        if (!key.deferrable()) {
             return false;
         }
         Boolean override = byKey.isEmpty() ? all : byKey.getOrDefault(key.id(), all);

@@ -477,13 +477,12 @@ public final class RunningStatement {
         }
     }
 
-    /** Waits like {@link #awaitUniqueIndexes} for all indexes that foreign key checks and actions may need. */
+    /** Waits like {@link #awaitUniqueIndexes} for all keys that foreign key checks and actions may need. */
     public void awaitForeignKeyIndexes() {
         if (confirmed().hasIncompleteIndexes()) {
             awaitIndexes((table, index) -> index.unique()
-                    ? !table.foreignKeys().isEmpty()
-                            || !catalog().referencesTo(table.id()).isEmpty()
-                    : table.foreignKeys().stream().anyMatch(key -> key.supportingIndexId() == index.id()));
+                    && (!table.foreignKeys().isEmpty()
+                            || !catalog().referencesTo(table.id()).isEmpty()));
         }
     }
 

@@ -1,5 +1,7 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.commit.WriteDelay;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -113,6 +115,16 @@ public final class TransactionContext {
                     && !changes.writeSet().changes(i).isEmpty()) {
                 throttle.await(changes.bytes(), true, cancellation);
                 return;
+            }
+        }
+    }
+
+    /** Slows a commit that changes the table of a job that cannot catch up otherwise. */
+    public void awaitJobs(WriteSet writeSet) {
+        for (WriteDelay delay : pipeline.writeDelays()) {
+            long nanos = delay.nanosFor(writeSet);
+            if (nanos > 0) {
+                env.waits().awaitUninterruptibly(delay.lifted(), env.clock().deadlineAfter(nanos));
             }
         }
     }

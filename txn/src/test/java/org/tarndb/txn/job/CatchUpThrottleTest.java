@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.commit.WriteDelay;
+import org.tarndb.txn.view.WriteSet;
+import java.util.List;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +17,7 @@ import org.tarndb.txn.commit.CommitPipeline;
 
 /** Tests latch throttling against simulated writers, using virtual time. */
 class CatchUpThrottleTest {
+    private static final long TABLE_ID = 7;
     private static final long SLICE_NANOS = 500_000;
     private static final long CHANGE_NANOS = 2_000;
     private static final long SCAN_NANOS = 100_000_000;
@@ -36,7 +40,7 @@ class CatchUpThrottleTest {
     private final JobProgress progress = new JobProgress();
     private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, null);
     private final CatchUpThrottle throttle =
-            new CatchUpThrottle(pipeline, clock, progress, SLICE_NANOS, minDutyCycle -> 0);
+            new CatchUpThrottle(pipeline, TABLE_ID, clock, progress, SLICE_NANOS, minDutyCycle -> 0);
 
     private int rounds(double load) {
         return rounds(load, 1);
@@ -103,19 +107,17 @@ class CatchUpThrottleTest {
         assertEquals(SLICE_NANOS / CHANGE_NANOS, throttle.changesPerSlice(), "sleep time must not count as work");
     }
 
-    /** Each round takes a second, as after a compaction, and any gap in the latch lets a writer cause another one. */
+    /** Each round takes a second, as after a compaction, and a bulk writer causes another one unless it is delayed. */
     @ParameterizedTest
     @ValueSource(strings = {"changes", "comparison", "spill"})
-    void holdsLatchForWholeRoundOnceRoundsStopShrinking(String work) {
+    void delaysCommitsByTheirSizeOnceRoundsStopShrinking(String work) {
         throttle.startStep(clock.nanos);
         int rounds = 0;
-        for (boolean behind = true; behind; rounds++) {
+        for (; delayNanos(TABLE_ID, 2000, 10) < 1_500_000_000; rounds++) {
             assertTrue(throttle.nextRound());
-            behind = !throttle.holdsLatch();
-            long holds = progress.latchHolds().count();
             throttle.startRound();
-            for (int i = 0; i < 100; i++) {
-                clock.nanos += 10_000_000;
+            for (int i = 0; i < 10_000; i++) {
+                clock.nanos += 100_000;
                 switch (work) {
                     case "changes" -> throttle.onChangeApplied();
                     case "comparison" -> throttle.onRowsSkipped();
@@ -123,12 +125,25 @@ class CatchUpThrottleTest {
                 }
             }
             throttle.endRound();
-            behind |= progress.latchHolds().count() > holds;
         }
         assertTrue(rounds > 4 && rounds <= 12, "rounds: " + rounds);
-        assertTrue(throttle.holdsLatch(), "no commit may precede the installation");
+        assertTrue(progress.latchHolds().longestNanos() <= 2 * SLICE_NANOS, "the slices must stay short");
+        assertEquals(1_000_000, delayNanos(TABLE_ID, 1, 10));
+        assertTrue(delayNanos(TABLE_ID, 1, 100_000) >= 90_000_000, "a large row counts as several");
+        assertEquals(0, delayNanos(TABLE_ID + 1, 2000, 10), "other tables are not affected");
+        WriteDelay delay = pipeline.writeDelays().get(0);
         throttle.endStep();
-        assertFalse(throttle.holdsLatch());
+        assertTrue(delay.lifted().isSet());
+        assertEquals(List.of(), pipeline.writeDelays());
+    }
+
+    private long delayNanos(long tableId, int rows, int rowBytes) {
+        WriteSet.Editor written = WriteSet.EMPTY.edit(tableId);
+        for (int i = 0; i < rows; i++) {
+            written.put(new byte[] {(byte) (i >> 8), (byte) i}, new byte[rowBytes]);
+        }
+        WriteSet writeSet = written.build();
+        return pipeline.writeDelays().stream().mapToLong(delay -> delay.nanosFor(writeSet)).sum();
     }
 
     @Test

@@ -146,7 +146,7 @@ class JobPacerRateTest {
     void pauseEndsWaitAndScan() {
         JobPacer pacer = pacer(1);
         Call<Long> blockedRead = blockedRead(pacer);
-        pacer.setPaused(true);
+        pacer.setSettings(pacer.settings().withPaused(true));
         scheduler.runUntilIdle();
         assertEquals(0L, blockedRead.result());
         assertEquals(0, scheduler.nanoTime());

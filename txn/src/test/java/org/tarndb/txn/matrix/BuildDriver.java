@@ -3,6 +3,7 @@ package org.tarndb.txn.matrix;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.job.JobPauses;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -110,14 +111,14 @@ final class BuildDriver {
 
     void pause() {
         ifActive(build -> {
-            build.pause();
+            JobPauses.pause(build);
             model.pause();
         });
     }
 
     void resume() {
         ifActive(build -> {
-            build.resume();
+            JobPauses.resume(build);
             model.resume();
         });
     }

@@ -3,6 +3,7 @@ package org.tarndb.txn.matrix;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.job.JobPauses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -208,7 +209,7 @@ class TwoBuildsModelTest {
                     register();
                 } else if (isRegistered() && !handle().isEnded()) {
                     switch (choice) {
-                        case 0 -> handle().pause();
+                        case 0 -> JobPauses.pause(handle());
                         case 1, 2 -> resume();
                         case 3, 4 -> run();
                         case 5 -> maybeCancel();
@@ -267,7 +268,7 @@ class TwoBuildsModelTest {
 
             void resume() {
                 if (isRegistered()) {
-                    handle().resume();
+                    JobPauses.resume(handle());
                 }
             }
 

@@ -237,7 +237,7 @@ public final class TableCommands {
         for (int i = 0; node.behavior() == DropBehavior.CASCADE && i < tables.size(); i++) {
             for (ForeignKeyReference reference :
                     ddl.names().catalog().referencesTo(tables.get(i).id())) {
-                if (reference.key().isEnforced() && !tables.contains(reference.table())) {
+                if (!tables.contains(reference.table())) {
 
                     tables.add(reference.table());
                 }

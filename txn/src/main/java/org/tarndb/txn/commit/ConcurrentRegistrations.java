@@ -9,12 +9,12 @@ import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.view.WriteSet;
 
-/** Detection of foreign keys that were added online while a transaction was in progress. */
-public final class LateForeignKeys {
-    private LateForeignKeys() {}
+/** Detection of the foreign keys and filling jobs that were registered while a transaction was in progress. */
+public final class ConcurrentRegistrations {
+    private ConcurrentRegistrations() {}
 
     /**
-     * Returns the IDs of the foreign keys from or to the written tables that only {@code now} enforces, and of the new
+     * Returns the IDs of the foreign keys from or to the written tables that only {@code now} has, and of the new
      * jobs that fill these tables.
      */
     public static Set<Long> between(Catalog before, Catalog now, WriteSet writeSet) {
@@ -45,18 +45,16 @@ public final class LateForeignKeys {
 
     private static void addIfLate(ForeignKeyReference reference, Catalog before, Set<Long> late) {
         TableDef table = before.table(reference.table().id());
-        ForeignKeyDef known =
-                table == null ? null : table.foreignKey(reference.key().id());
-        if (reference.key().isEnforced() && (known == null || !known.isEnforced())) {
+        if (table == null || table.foreignKey(reference.key().id()) == null) {
             late.add(reference.key().id());
         }
     }
 
-    /** Signals that the transaction must check newly enforced foreign keys and then prepare again. */
-    public static final class AddedException extends RuntimeException {
+    /** Signals that the transaction must check the new foreign keys, fill its rows, and then prepare again. */
+    public static final class MissedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        AddedException() {
+        MissedException() {
             super(null, null, false, false);
         }
     }

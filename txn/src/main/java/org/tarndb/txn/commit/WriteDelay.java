@@ -1,0 +1,22 @@
+package org.tarndb.txn.commit;
+
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The delay that a job imposes on the commits to its table when it cannot catch up with them. Each commit waits in
+ * proportion to its own size, and outside the commit latch, so that it holds up no other commit.
+ *
+ * @param lifted ends all waits when it is set
+ */
+public record WriteDelay(long tableId, long nanosPerRow, Signal lifted) {
+    /** Larger rows count as several. */
+    private static final int ROW_BYTES = 1024;
+
+    /** Returns the longest time that a commit waits. */
+    public long nanosFor(WriteSet writeSet) {
+        SortedStore rows = writeSet.changesOf(tableId);
+        return nanosPerRow * Math.max(rows.size(), rows.heapBytes() / ROW_BYTES);
+    }
+}
