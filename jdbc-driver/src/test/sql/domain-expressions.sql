@@ -145,3 +145,34 @@ ALTER TABLE computed ADD CHECK (i::missing > 0);
 --> ERROR 42704
 CREATE INDEX ON computed ((i::missing));
 --> ERROR 42704
+
+-- The fields of a row keep their domains.
+CREATE DOMAIN small AS int;
+CREATE TABLE pair (x small, y small, UNIQUE (x, y));
+CREATE TABLE link (x small, y small, FOREIGN KEY (x, y) REFERENCES pair (x, y) ON UPDATE CASCADE);
+INSERT INTO pair VALUES (100, 1);
+--> COUNT 1
+INSERT INTO link VALUES (100, 1);
+--> COUNT 1
+ALTER DOMAIN small ADD CHECK (VALUE < 10) NOT VALID;
+SELECT pg_typeof((ROW(x, 1)).f1), pg_typeof((ROW(x, 1)).f2), pg_typeof((ROW(p.*)).f2), (ROW(x)).f1::small FROM pair p;
+--> small|integer|small|100
+SELECT pg_typeof((r).f1), pg_typeof((p).y) FROM (SELECT ROW(x) AS r, p FROM pair p) s;
+--> small|small
+SELECT pg_typeof(f1) FROM (SELECT (ROW(x, y)).* FROM pair) s;
+--> small
+WITH RECURSIVE walk (path, n) AS (SELECT ARRAY[ROW(x, 'a'::varchar(3))], 1 FROM pair
+    UNION ALL SELECT path || ROW(y, 'b'::varchar(3)), n + 1 FROM walk, pair WHERE ROW(y, 'b'::varchar(3)) <> ALL (path))
+SELECT path FROM walk ORDER BY n;
+--> {"(100,a)"}
+--> {"(100,a)","(1,b)"}
+SELECT r IN (ROW(100), ROW(2)), coalesce(r, ROW(1)), ARRAY[r, ROW(1)] FROM (SELECT ROW(x::int) AS r FROM pair) s;
+--> true|(100)|{(100),(1)}
+SELECT coalesce(r, ROW(1)), ARRAY[r, r], r = r FROM (SELECT ROW(x) AS r FROM pair) s GROUP BY r;
+--> (100)|{(100),(100)}|true
+
+-- A cascading update does not check a value that already has the domain.
+UPDATE pair SET y = 2;
+--> COUNT 1
+TABLE link;
+--> 100|2

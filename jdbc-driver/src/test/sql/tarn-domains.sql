@@ -31,3 +31,21 @@ CREATE VIEW names AS SELECT 'movable'::regnamespace::text;
 CREATE VIEW names AS SELECT 'lasting_pkey'::text::regclass::text AS i, 'movable'::text::regnamespace::text AS s, 'pg_class'::regclass::text AS c;
 TABLE names;
 --> lasting_pkey|movable|pg_class
+
+-- Rows of which only some have a domain do not pass for values of the domain. PostgreSQL cannot select their fields.
+CREATE DOMAIN positive AS int CHECK (VALUE > 0);
+SELECT (r).f1::positive FROM (SELECT ROW(1::positive) AS r UNION ALL SELECT ROW(-1)) s;
+--> ERROR 23514
+SELECT (CASE WHEN false THEN ROW(1::positive) ELSE ROW(-1) END).f1::positive;
+--> ERROR 23514
+SELECT (CASE WHEN true THEN ROW(-1) ELSE ROW(1::positive) END).f1::positive;
+--> ERROR 23514
+SELECT ((ARRAY[ROW(1::positive), ROW(-1)])[2]).f1::positive;
+--> ERROR 23514
+SELECT ((ARRAY[ROW(1::positive)] || ROW(-1))[2]).f1::positive;
+--> ERROR 23514
+SELECT (lag(ROW(1::positive), 1, ROW(-1)) OVER ()).f1::positive;
+--> ERROR 23514
+WITH RECURSIVE s (r, n) AS (SELECT ROW(1::positive), 1 UNION ALL SELECT ROW(-1), 2 FROM s WHERE n = 1)
+SELECT (r).f1::positive FROM s;
+--> ERROR 23514

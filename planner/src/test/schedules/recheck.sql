@@ -241,3 +241,159 @@ b: INSERT INTO t VALUES (1) ON CONFLICT (id) DO UPDATE SET id = 1 RETURNING stat
 c: ALTER TYPE state ADD VALUE 'old'
 a: UPDATE t SET state = 'old'; COMMIT
 --> b: [[old]]
+
+-- EXISTS and IN are joins: a changed row must still match the row that it matched before.
+a: CREATE TABLE g (id int PRIMARY KEY, lo int, hi int); INSERT INTO g VALUES (1, 1, 3), (2, 2, 2), (5, 5, 5)
+--> a: 3
+a: CREATE TABLE t (id int PRIMARY KEY, k int, n int); INSERT INTO t VALUES (1, 1, 0), (2, 1, 0), (3, 1, 0), (4, 1, 0)
+--> a: 4
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE k IN (SELECT id FROM g) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE k IN (SELECT id FROM g ORDER BY id LIMIT 3) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE k <= ANY (SELECT hi FROM g WHERE id = 1) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1], [2]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE EXISTS (SELECT FROM g WHERE g.id = k) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE EXISTS (SELECT 1 FROM g WHERE k BETWEEN lo AND hi LIMIT 1) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1], [2]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE 1 IN (SELECT g.id / k FROM g WHERE g.id = k) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1], [2], [3]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE (k, 0) IN (SELECT g.id, 0 FROM g JOIN g h ON h.id = g.id AND h.id <= k) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE EXISTS (SELECT FROM g WHERE g.id <= k AND g.id = 1 AND EXISTS (SELECT FROM g h WHERE h.id = k AND h.id >= g.id)) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1], [2], [3]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE NOT EXISTS (SELECT FROM g WHERE g.id = k AND g.id > 1) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1], [2], [3], [4]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: SELECT id, k FROM t WHERE k IN (SELECT id FROM g) ORDER BY id FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1, 1]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: SELECT id FROM t WHERE id * 0 + 1 IN (SELECT g.id / k FROM g WHERE g.id = k) ORDER BY id FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: SELECT id FROM t WHERE EXISTS (SELECT FROM g WHERE g.id <= k AND g.id = 1 AND EXISTS (SELECT FROM g h WHERE h.id = k)) ORDER BY id FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: SELECT id FROM t WHERE id * 0 + 1 IN (SELECT max(g.id) FROM g WHERE g.id <= k) ORDER BY id FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1], [2], [3], [4]]
+
+-- Subqueries that cannot be joins are evaluated again.
+a: CREATE TABLE g (id int PRIMARY KEY, lo int, hi int); INSERT INTO g VALUES (1, 1, 3), (2, 2, 2), (5, 5, 5)
+--> a: 3
+a: CREATE TABLE t (id int PRIMARY KEY, k int, n int); INSERT INTO t VALUES (1, 1, 0), (2, 1, 0), (3, 1, 0), (4, 1, 0)
+--> a: 4
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE EXISTS (SELECT FROM g WHERE g.id = k OFFSET 0) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1], [2], [3]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE NOT EXISTS (SELECT FROM g WHERE g.id = k AND g.id > 1 OFFSET 0) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1], [4]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE k NOT IN (SELECT id FROM g WHERE id > 1) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1], [4]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE n < 0 OR k IN (SELECT id FROM g) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1], [2], [3]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: WITH u AS (UPDATE t SET n = n + 1 WHERE EXISTS (SELECT FROM g WHERE g.id = k HAVING count(*) > 0) RETURNING id) SELECT * FROM u ORDER BY id
+--> b waits
+a: COMMIT
+--> b: [[1], [2], [3]]

@@ -14,7 +14,6 @@ import org.tarndb.parser.ast.expression.Literal.NullLiteral;
 import org.tarndb.parser.ast.expression.QuantifiedComparison.Quantifier;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.ScalarSubquery;
-import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.planner.analyzer.Scope.BoundSubquery;
 import org.tarndb.planner.api.ResultColumn;
@@ -57,21 +56,11 @@ final class ComparisonBinder {
                 : body.apply(operand);
     }
 
-    List<Expr> fields(Expression node) {
-        if (!(node instanceof RowConstructor row)) {
-            return List.of(binder.bindComparand(node));
-        }
-        List<Expr> fields = new ArrayList<>();
-        for (Expression value : row.values()) {
-            if (value instanceof WholeRow all) {
-                List<OutputColumn> columns = binder.expand(all.table(), all);
-                context.references().addColumns(all, all.table(), columns);
-                fields.addAll(OutputColumn.exprs(columns));
-            } else {
-                fields.add(binder.bindOperand(value));
-            }
-        }
-        return fields;
+    /** Binds the values of a row constructor, or any other expression as a single value. */
+    private List<Expr> fields(Expression node) {
+        return node instanceof RowConstructor row
+                ? OutputColumn.exprs(binder.values(row))
+                : List.of(binder.bindComparand(node));
     }
 
     Expr compare(String operator, Expression left, Expression right) {

@@ -17,6 +17,7 @@ import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.Query;
@@ -163,6 +164,22 @@ public final class ExpressionBinder {
             context.references().addFields(node, fields);
         }
         return fields;
+    }
+
+    /** Binds the values of a row constructor, which may remain untyped. */
+    List<OutputColumn> values(RowConstructor row) {
+        List<OutputColumn> values = new ArrayList<>();
+        for (Expression value : row.values()) {
+            if (value instanceof WholeRow all) {
+                List<OutputColumn> columns = expand(all.table(), all);
+                context.references().addColumns(all, all.table(), columns);
+                values.addAll(columns);
+            } else {
+                values.add(OutputColumn.of("", bindOperand(value))
+                        .withDomain(context.domains().of(value)));
+            }
+        }
+        return values;
     }
 
     /** Returns the FROM item whose columns are the fields of a row value, or null. */

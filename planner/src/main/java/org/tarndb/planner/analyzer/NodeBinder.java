@@ -485,8 +485,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     @Override
     public Expr visitRowConstructor(RowConstructor node) {
         List<OutputColumn> fields = new ArrayList<>();
-        for (Expr field : comparisons.fields(node)) {
-            fields.add(OutputColumn.of("f" + (fields.size() + 1), coercer.resolve(field)));
+        for (OutputColumn value : binder.values(node)) {
+            fields.add(value.map(coercer::resolve).withLabel("f" + (fields.size() + 1)));
         }
         return RowScope.rowOf(fields);
     }

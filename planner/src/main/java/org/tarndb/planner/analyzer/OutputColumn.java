@@ -9,6 +9,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.type.SqlType;
 
 /** A named value: an item of a select list, or a column that a FROM clause makes visible. */
 public record OutputColumn(Expr expr, ResultColumn column) {
@@ -39,7 +40,8 @@ public record OutputColumn(Expr expr, ResultColumn column) {
     public static List<OutputColumn> fieldsOf(Expr row) {
         List<OutputColumn> fields = new ArrayList<>();
         for (Expr field : RowField.all(row)) {
-            fields.add(of(row.type().fields().get(fields.size()).name(), field));
+            SqlType.Field declared = row.type().fields().get(fields.size());
+            fields.add(of(declared.name(), field).withDomain((DomainDef.Use) declared.domain()));
         }
         return fields;
     }

@@ -238,6 +238,14 @@ public final class RowScope implements Scope {
         return condition;
     }
 
+    /** Returns the recorded conditions of WHERE and of inner joins. */
+    public List<Expr> rejectingConditions() {
+        return conditions.stream()
+                .filter(condition -> condition.nullEnd() == 0)
+                .map(Recheck.Condition::test)
+                .toList();
+    }
+
     /**
      * Creates the recheck of a projection of this row, adding the columns that it needs.
      *
@@ -360,7 +368,7 @@ public final class RowScope implements Scope {
                 fields.stream().map(OutputColumn::expr).toList(),
                 SqlType.row(fields.stream()
                         .map(field ->
-                                new SqlType.Field(field.label(), field.expr().type()))
+                                new SqlType.Field(field.label(), field.expr().type(), field.domain()))
                         .toList()));
     }
 }

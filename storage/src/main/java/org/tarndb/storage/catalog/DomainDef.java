@@ -6,6 +6,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
 /**
@@ -26,7 +27,7 @@ public record DomainDef(
 
     /** The declared type of a column or cast: a domain, or an array with domain elements. */
     public record Use(
-            @Stored(1) DomainDef definition, @Stored(2) boolean array) {
+            @Stored(1) DomainDef definition, @Stored(2) boolean array) implements SqlType.Domain {
         public long oid() {
             return TypeOids.ofObject(definition.id) + (array ? 1 : 0);
         }

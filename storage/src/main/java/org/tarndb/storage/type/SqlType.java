@@ -59,8 +59,15 @@ public abstract class SqlType {
     /** The approximate heap size of a small object. */
     static final long OBJECT_BYTES = 24;
 
+    /** A domain of the catalog. Its values have the base type. */
+    public interface Domain {}
+
     /** A field of a row type. */
-    public record Field(String name, SqlType type) {}
+    public record Field(String name, SqlType type, @Nullable Domain domain) {
+        public Field(String name, SqlType type) {
+            this(name, type, null);
+        }
+    }
 
     /** @param modifier the precision plus one, which makes {@link #UNSPECIFIED} the default */
     record StoredType(

@@ -174,6 +174,16 @@ final class ForeignKeyMapping {
         return values;
     }
 
+    /** Returns the referencing columns whose domain is not that of the referenced column. */
+    List<Integer> columnsOfOtherDomains() {
+        return IntStream.range(0, key.columns().size())
+                .filter(part -> !Objects.equals(
+                        referencing.columns().get(key.columns().get(part)).domain(),
+                        referenced.columns().get(referencedCodec.column(part)).domain()))
+                .mapToObj(key.columns()::get)
+                .toList();
+    }
+
     SqlType referencedType(int part) {
         return referencedCodec.part(part).type();
     }

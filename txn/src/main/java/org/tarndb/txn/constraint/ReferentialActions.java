@@ -184,7 +184,16 @@ final class ReferentialActions {
                 key,
                 current,
                 evaluates
-                        ? statement.transaction().evaluator().generate(statement.catalog(), table, columns, values)
+                        ? statement
+                                .transaction()
+                                .evaluator()
+                                .generate(
+                                        statement.catalog(),
+                                        table,
+                                        removal.action() == ReferentialAction.CASCADE
+                                                ? mapping.columnsOfOtherDomains()
+                                                : columns,
+                                        values)
                         : table.layout().encode(values));
     }
 

@@ -2,16 +2,27 @@ package org.tarndb.planner.analyzer.query;
 
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.expr.Expr;
 
 /**
  * A query whose last projection has not been built yet, so that its consumer can still choose the types of untyped
  * literals and parameters.
  *
  * @param columns the result columns, as expressions over {@code input}
+ * @param source the rows of FROM and WHERE if the query is empty exactly when they are, otherwise null
  */
-record AnalyzedQuery(RelNode input, List<OutputColumn> columns) {
+record AnalyzedQuery(
+        RelNode input, List<OutputColumn> columns, @Nullable Source source) {
+    /** The rows of a FROM clause that satisfy WHERE, with the conditions of WHERE and of the inner joins. */
+    record Source(RelNode rows, List<Expr> conditions) {}
+
+    AnalyzedQuery(RelNode input, List<OutputColumn> columns) {
+        this(input, columns, null);
+    }
+
     static AnalyzedQuery of(RelNode rel, List<ResultColumn> columns) {
         return new AnalyzedQuery(rel, OutputColumn.references(columns, 0));
     }

@@ -32,6 +32,7 @@ import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * A common table expression. Its query is analyzed once. As in PostgreSQL, it is inlined if it is read once and has no
@@ -232,9 +233,22 @@ final class CommonTableDefinition {
         return environment.outer() == null ? 0 : environment.outer().uses();
     }
 
+    /** Removes the modifiers and domains from the fields of a row, so that every iteration has the same type. */
+    private Expr asRecord(Expr value) {
+        SqlType type = value.type();
+        return (type.kind() == TypeKind.ARRAY ? type.element() : type).kind() == TypeKind.ROW
+                ? environment.context().coercer().coerce(value, type.unconstrained())
+                : value;
+    }
+
     private AnalyzedQuery analyzeUnion(SetOperation union, Environment inner) {
         QueryCompilation compilation = environment.compilation();
-        AnalyzedQuery seed = new QueryAnalyzer(inner).analyze(union.left());
+        AnalyzedQuery left = new QueryAnalyzer(inner).analyze(union.left());
+        AnalyzedQuery seed = new AnalyzedQuery(
+                left.input(),
+                left.columns().stream()
+                        .map(column -> column.map(this::asRecord))
+                        .toList());
         List<ResultColumn> columns = RowScope.rename(seed.columns(), node.columns()).stream()
                 .map(column -> ResultColumn.of(
                                 column.label(),

@@ -71,7 +71,8 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
 
     AnalyzedQuery analyzeTyped(Query query) {
         AnalyzedQuery analyzed = analyze(query);
-        return new AnalyzedQuery(analyzed.input(), coercer.resolve(analyzed.columns(), targets, query));
+        return new AnalyzedQuery(
+                analyzed.input(), coercer.resolve(analyzed.columns(), targets, query), analyzed.source());
     }
 
     @Override

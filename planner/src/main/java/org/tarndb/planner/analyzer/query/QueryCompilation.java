@@ -102,6 +102,7 @@ public final class QueryCompilation implements QueryPlanner {
     @Override
     public void planRecheck(Recheck recheck) {
         Set<SubPlan> listed = Set.copyOf(subPlans);
+        recheck.rewriteConditions(subqueries::forRecheck);
         recheck.expressions().forEach(subqueries::planAll);
         subPlans.retainAll(listed);
     }

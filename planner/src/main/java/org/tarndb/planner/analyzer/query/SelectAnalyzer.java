@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal.ExactNumber;
 import org.tarndb.parser.ast.query.LockClause;
 import org.tarndb.parser.ast.query.QueryExpression;
+import org.tarndb.parser.ast.query.QueryExpression.RowLimit;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.LockClauses;
+import org.tarndb.planner.analyzer.query.AnalyzedQuery.Source;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.FunctionDefinition;
@@ -43,6 +46,7 @@ final class SelectAnalyzer {
 
     AnalyzedQuery analyze(QueryExpression clauses) {
         pipeline.filter(from.row().where(condition(select.where(), calls.scope("WHERE"))));
+        Source source = new Source(pipeline.rel(), from.row().rejectingConditions());
         Expr having = condition(select.having(), calls.scope("HAVING", CallKind.AGGREGATE, CallKind.GROUPING));
         Expr qualify = condition(
                 select.qualify(),
@@ -70,7 +74,25 @@ final class SelectAnalyzer {
         pipeline.computeWindows();
         pipeline.filter(qualify);
         result.expandSets(pipeline);
-        return result.apply(pipeline);
+        AnalyzedQuery query = result.apply(pipeline);
+        return isEmptyOnlyWithoutRows(clauses, grouping)
+                ? new AnalyzedQuery(query.input(), query.columns(), source)
+                : query;
+    }
+
+    /** Returns whether EXISTS can ignore everything but FROM and WHERE, by the criteria of PostgreSQL's planner. */
+    private boolean isEmptyOnlyWithoutRows(QueryExpression clauses, @Nullable Grouping grouping) {
+        RowLimit limit = clauses.limit();
+        return calls.ofKind(CallKind.values()).isEmpty()
+                && select.having() == null
+                && (grouping == null
+                        || (grouping.sets().size() == 1 && !grouping.keys().isEmpty()))
+                && clauses.with() == null
+                && clauses.locks().isEmpty()
+                && (limit == null
+                        || (limit.offset() == null
+                                && limit.count() instanceof ExactNumber count
+                                && count.value().signum() > 0));
     }
 
     private static Expr condition(@Nullable Expression node, QueryScope scope) {

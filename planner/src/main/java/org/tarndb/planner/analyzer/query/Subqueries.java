@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope.BoundSubquery;
+import org.tarndb.planner.analyzer.query.AnalyzedQuery.Source;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.SubqueryRunner;
@@ -56,9 +58,12 @@ final class Subqueries {
      * The logical form of a subquery.
      *
      * @param test the comparison of ANY, otherwise TRUE
-     * @param nullable whether a column of the query may be NULL
      */
-    private record Definition(SubqueryRunner runner, RelNode rel, Expr test, boolean nullable) {}
+    private record Definition(SubqueryRunner runner, RelNode rel, Expr test, AnalyzedQuery query) {
+        boolean nullable() {
+            return query.columns().stream().anyMatch(column -> column.column().nullable());
+        }
+    }
 
     /** The identity of a subquery. A repetition gets the same expression, so that it can match a grouping or sort key. */
     private record Occurrence(RowScope row, String sql, Kind kind, SqlType type, List<Expr> values, Expr test) {}
@@ -143,7 +148,7 @@ final class Subqueries {
         // NOT IN and ALL also reject a row if the comparison is NULL.
         boolean nullAware = negated
                 && !operands.isEmpty()
-                && (definition.nullable || operands.stream().anyMatch(Expr::nullable));
+                && (definition.nullable() || operands.stream().anyMatch(Expr::nullable));
         Expr test = nullAware ? Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, definition.test) : definition.test;
         JoinRelType type = negated ? JoinRelType.ANTI : JoinRelType.SEMI;
         if (outerValues == 0) {
@@ -162,6 +167,72 @@ final class Subqueries {
                 .<Expr>mapToObj(i -> new CorrelationRef(id, i, values.get(i).type(), true))
                 .toList();
         return Rels.correlate(left, Rels.filter(definition.rel, substitute(test, outerOperands, 0)), id, values, type);
+    }
+
+    /**
+     * Returns the test that a changed row must pass for a conjunct that its original version passed. PostgreSQL plans
+     * most EXISTS and IN conjuncts as joins, and rechecks a row only against the row that it was joined with. One row of
+     * the subquery must therefore match both versions, and NOT EXISTS, which matched no row, remains true.
+     *
+     * @param original the conjunct for the original row
+     * @param newer the same conjunct for the changed row
+     */
+    Expr forRecheck(Expr original, Expr newer) {
+        boolean negated = newer instanceof Call call && call.function() == Intrinsic.NOT;
+        if (!((negated ? Exprs.children(newer).get(0) : newer) instanceof Subquery subquery)
+                || Exprs.isVolatile(subquery)) {
+            return newer;
+        }
+        Definition definition = definition(subquery);
+        SubqueryRunner runner = definition.runner;
+        Source source = definition.query.source();
+        boolean exists = runner.kind() == Kind.EXISTS && source != null;
+        int count = subquery.children().size();
+        boolean compares = subquery.children().subList(runner.outerValues(), count).stream()
+                .anyMatch(operand ->
+                        Exprs.contains(operand, part -> part instanceof ColumnRef || part instanceof CorrelationRef));
+        if (negated || !(exists || compares)) {
+            return exists ? Literal.TRUE : newer;
+        }
+        // The variable holds the values of the original row, followed by those of the changed row.
+        List<Expr> values = Stream.concat(Exprs.children(original).stream(), subquery.children().stream())
+                .toList();
+        int id = runner.outerValues() > 0
+                ? runner.correlationId()
+                : compilation.cluster().createCorrel().getId();
+        RelNode rows = definition.rel;
+        List<Expr> columns = Rels.columns(rows);
+        List<Expr> tests = new ArrayList<>();
+        if (source != null && (exists || source.rows() == definition.query.input())) {
+            rows = source.rows();
+            columns = OutputColumn.exprs(definition.query.columns());
+            for (Expr condition : Exprs.conjuncts(Logical.and(source.conditions()))) {
+                Expr shifted = shift(condition, id, count);
+                if (!shifted.equals(condition)) {
+                    // A nested subquery is a join only if it depends on one side of this join.
+                    tests.add(Exprs.usesColumns(condition) ? shifted : forRecheck(condition, shifted));
+                }
+            }
+        }
+        List<Expr> inputs = new ArrayList<>();
+        for (int i = runner.outerValues(); i < count; i++) {
+            inputs.add(new CorrelationRef(id, i, values.get(i).type(), true));
+        }
+        inputs.addAll(columns);
+        Expr match = Exprs.replaceColumns(definition.test, column -> inputs.get(column.index()));
+        tests.addAll(List.of(match, shift(match, id, count)));
+        SubqueryRunner both = new SubqueryRunner(
+                Kind.EXISTS, new SubPlan("recheck"), id, values.size(), runner.hasHiddenInputs(), null);
+        RelNode matches = Rels.project(filter(rows, Logical.and(tests)), List.of());
+        definitions.put(both, new Definition(both, matches, Literal.TRUE, new AnalyzedQuery(matches, List.of())));
+        return new Subquery(both, values, SqlType.BOOLEAN, subquery.volatility());
+    }
+
+    /** Rewrites the references to a correlation variable to read the values that are {@code offset} positions later. */
+    private static Expr shift(Expr expr, int id, int offset) {
+        return expr instanceof CorrelationRef reference && reference.correlationId() == id
+                ? new CorrelationRef(id, reference.index() + offset, reference.type(), true)
+                : Exprs.mapChildren(expr, child -> shift(child, id, offset));
     }
 
     private static boolean isJoinable(Subquery subquery) {
@@ -275,8 +346,7 @@ final class Subqueries {
                     outer.values().size(),
                     outer.hasHiddenInputs(),
                     kind == Kind.ANY ? new AnyMatcher(test, Exprs.types(operands)) : null);
-            definitions.put(
-                    runner, new Definition(runner, rel, test, columns().stream().anyMatch(ResultColumn::nullable)));
+            definitions.put(runner, new Definition(runner, rel, test, query));
             // An uncorrelated subquery runs once, so its value is stable even if it calls volatile functions.
             Volatility volatility = hasSideEffects && (!outer.values().isEmpty() || outer.hasHiddenInputs())
                     ? Volatility.VOLATILE

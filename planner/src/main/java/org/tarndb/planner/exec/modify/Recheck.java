@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,8 @@ import org.tarndb.storage.catalog.TableDef;
 
 /**
  * The evaluation of a plan's output row for newer versions of its locked table rows, at READ COMMITTED. As in
- * PostgreSQL's EvalPlanQual, the other joined rows stay the same and subqueries keep their read snapshot. Expressions
- * refer to the row of the FROM clause. Thread-safe.
+ * PostgreSQL's EvalPlanQual, the other joined rows stay the same, including those that EXISTS or IN matched, and
+ * subqueries keep their read snapshot. Expressions refer to the row of the FROM clause. Thread-safe.
  */
 public final class Recheck {
     /**
@@ -108,6 +109,17 @@ public final class Recheck {
         return tables;
     }
 
+    /**
+     * Replaces each condition with a function of its forms for the original row and for the newer row. The planner calls
+     * this method once, before the plan is shared.
+     */
+    public void rewriteConditions(BinaryOperator<Expr> rewrite) {
+        conditions.replaceAll(condition -> new Condition(
+                rewrite.apply(Exprs.remapColumns(condition.test, column -> width + column), condition.test),
+                condition.nullStart,
+                condition.nullEnd));
+    }
+
     /** Returns the expressions, whose subqueries need subplans even if the main plan has turned them into joins. */
     public List<Expr> expressions() {
         return Stream.concat(conditions.stream().map(Condition::test), outputs.values().stream())
@@ -126,8 +138,8 @@ public final class Recheck {
         @Nullable Object[] after = fromRow(newer);
         for (Condition condition : conditions) {
             // Skipping unchanged conditions keeps a subquery from running, and locking rows, a second time.
-            if (columnsOf(condition.test).stream().anyMatch(i -> !Objects.deepEquals(before[i], after[i]))
-                    && !compile(condition.test).test(i -> after[i], context)) {
+            if (columnsOf(condition.test).stream().anyMatch(i -> i < width && !Objects.deepEquals(before[i], after[i]))
+                    && !compile(condition.test).test(i -> i < width ? after[i] : before[i - width], context)) {
                 if (condition.nullEnd == 0) {
                     return null;
                 }
