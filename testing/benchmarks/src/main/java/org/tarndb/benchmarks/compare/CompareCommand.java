@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.TemporaryDirectory;
 import picocli.CommandLine.Command;
@@ -29,6 +30,12 @@ public final class CompareCommand extends BaseCommand {
             description = "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all).")
     List<Engine> engines = List.of(Engine.TARN, Engine.H2, Engine.HSQLDB, Engine.SQLITE, Engine.DUCKDB);
 
+    @Option(
+            names = "--pattern",
+            paramLabel = "REGEX",
+            description = "Limit the PATTERNS suite to the names that contain a match.")
+    Pattern patternFilter = Pattern.compile("");
+
     @Option(names = "--rows", paramLabel = "N", description = "Rows in the table (default: 1000000).")
     int rows = 1_000_000;
 
@@ -47,7 +54,7 @@ public final class CompareCommand extends BaseCommand {
     @Option(
             names = "--output",
             paramLabel = "DIRECTORY",
-            description = "Directory for comparison.md and comparison.png (default: target).")
+            description = "Directory for the tables and the chart (default: target).")
     Path output = Path.of("target");
 
     @Override
@@ -64,12 +71,25 @@ public final class CompareCommand extends BaseCommand {
         require(!Files.isRegularFile(output), "--output must be a directory");
         Files.createDirectories(output);
         Comparison comparison = new Comparison(engines);
+        Comparison patterns =
+                new Comparison(engines.stream().filter(Suite.PATTERNS::includes).toList());
         boolean completed = true;
         for (Suite suite : suites) {
             for (Engine engine : engines.stream().filter(suite::includes).toList()) {
-                completed &= runTrial(suite, engine, comparison);
+                completed &= runTrial(suite, engine, suite == Suite.PATTERNS ? patterns : comparison);
             }
         }
+        if (suites.contains(Suite.PATTERNS)) {
+            console().println("%n%s", patterns.patternTable());
+            Files.writeString(output.resolve("patterns.md"), patterns.patternTable());
+        }
+        if (!suites.equals(List.of(Suite.PATTERNS))) {
+            report(comparison);
+        }
+        return completed && comparison.answersAgree() && patterns.answersAgree() ? 0 : 1;
+    }
+
+    private void report(Comparison comparison) throws IOException {
         console().println("%n%s", comparison.table());
         Files.writeString(output.resolve("comparison.md"), comparison.table());
         if (engines.contains(Engine.TARN) && engines.size() > 1) {
@@ -77,15 +97,22 @@ public final class CompareCommand extends BaseCommand {
                     String.format(Locale.ROOT, "Everyday workloads through JDBC (%,d rows)", rows),
                     output.resolve("comparison.png"));
         }
-        return completed && comparison.answersAgree() ? 0 : 1;
     }
 
     private boolean runTrial(Suite suite, Engine engine, Comparison comparison)
             throws IOException, InterruptedException {
         long start = System.nanoTime();
         try (TemporaryDirectory directory = TemporaryDirectory.create()) {
-            Process process =
-                    Jvm.start(jvmOptions, Jvm.CLASS_PATH, Trial.class, suite, engine, directory.path(), rows, seconds);
+            Process process = Jvm.start(
+                    jvmOptions,
+                    Jvm.CLASS_PATH,
+                    Trial.class,
+                    suite,
+                    engine,
+                    directory.path(),
+                    rows,
+                    seconds,
+                    patternFilter);
             try (BufferedReader reader = process.inputReader()) {
                 // Lines without a tab come from the JVM, for example from a profiler.
                 reader.lines()

@@ -17,6 +17,8 @@ import org.knowm.xchart.style.XYStyler;
 
 /** The measurements of several databases, presented as a Markdown table and a chart. */
 final class Comparison {
+    private static final double TOLERATED_RATIO = 3;
+
     private final List<Engine> engines;
     private final Map<String, Map<Engine, Measurement>> workloads = new LinkedHashMap<>();
 
@@ -55,6 +57,75 @@ final class Comparison {
             engines.forEach(engine -> table.append(" " + cell(engine, results) + " |"));
         });
         return table.append('\n').toString();
+    }
+
+    /** Returns the table of {@link Patterns}, which has one line for both sizes, and a summary of Tarn's results. */
+    String patternTable() {
+        StringBuilder table = new StringBuilder("| Pattern |");
+        engines.forEach(engine -> table.append(" " + engine.label() + " |"));
+        table.append(" Ratio, small | Ratio, large | Growth |\n|---|").append("--:|".repeat(engines.size() + 3));
+        Map<String, Double> ratios = new LinkedHashMap<>();
+        List<String> growing = new ArrayList<>();
+        workloads.forEach((workload, large) -> {
+            String name = workload.replace(Patterns.LARGE, "");
+            Map<Engine, Measurement> small = workloads.get(name + Patterns.SMALL);
+            if (small == null) {
+                return;
+            }
+            table.append("\n| " + name + " |");
+            for (Engine engine : engines) {
+                Measurement result = large.get(engine);
+                Measurement smallResult = small.get(engine);
+                table.append(result == null ? "" : (result.timedOut() ? " > " : " ") + format(result.value()));
+                boolean differs = (result != null && isOutvoted(result, large.values()))
+                        || (smallResult != null && isOutvoted(smallResult, small.values()));
+                table.append(differs ? ", different answer |" : " |");
+            }
+            double smallRatio = best(small, true) / best(small, false);
+            double largeRatio = best(large, true) / best(large, false);
+            double growth = best(large, true) / best(small, true);
+            table.append(ratioCell(smallRatio)).append(ratioCell(largeRatio));
+            table.append(Double.isNaN(growth) ? " |" : " " + format(growth) + "x |");
+            if (!Double.isNaN(smallRatio + largeRatio)) {
+                ratios.put(name, Math.max(smallRatio, largeRatio));
+            }
+            if (growth > TOLERATED_RATIO && largeRatio / smallRatio > TOLERATED_RATIO) {
+                growing.add(name);
+            }
+        });
+        table.append(
+                        "\n\nTimes are microseconds of CPU time on the large tables. A ratio is Tarn's time divided by the")
+                .append(
+                        " better peer's.\nGrowth is Tarn's time on the large tables divided by its time on the small ones.\n");
+        ratios.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .ifPresent(worst -> table.append(String.format(
+                        Locale.ROOT,
+                        "\nWithin 3x at both sizes: %d of %d patterns. Beyond 30x: %d. Worst: %s (%sx).\n"
+                                + "Growing over 3x more than the better peer: %s.\n",
+                        ratios.values().stream()
+                                .filter(ratio -> ratio <= TOLERATED_RATIO)
+                                .count(),
+                        ratios.size(),
+                        ratios.values().stream().filter(ratio -> ratio > 30).count(),
+                        worst.getKey(),
+                        format(worst.getValue()),
+                        growing.isEmpty() ? "none" : String.join("; ", growing))));
+        return table.toString();
+    }
+
+    /** Returns the time of Tarn or of the fastest peer, or NaN if there is none. */
+    private static double best(Map<Engine, Measurement> results, boolean tarn) {
+        return results.entrySet().stream()
+                .filter(result -> result.getKey().isTarn() == tarn)
+                .mapToDouble(result -> result.getValue().value())
+                .min()
+                .orElse(Double.NaN);
+    }
+
+    private static String ratioCell(double ratio) {
+        String emphasis = ratio > TOLERATED_RATIO ? "**" : "";
+        return Double.isNaN(ratio) ? " |" : " " + emphasis + format(ratio) + "x" + emphasis + " |";
     }
 
     private static String cell(Engine engine, Map<Engine, Measurement> results) {

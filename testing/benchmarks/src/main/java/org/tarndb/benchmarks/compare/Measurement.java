@@ -2,11 +2,13 @@ package org.tarndb.benchmarks.compare;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one workload on one database.
@@ -29,13 +31,22 @@ record Measurement(String workload, String unit, double value, boolean timedOut,
         while (rows.next()) {
             sums[0]++;
             for (int column = 1; column < sums.length; column++) {
-                Object value = rows.getObject(column);
-                sums[column] += value instanceof Number number
-                        ? number.doubleValue()
-                        : (short) String.valueOf(value).hashCode();
+                sums[column] += toNumber(rows.getObject(column));
             }
         }
         return Arrays.stream(sums).boxed().toList();
+    }
+
+    /** Converts a value so that it equals SQLite's, which stores booleans as integers and timestamps as text. */
+    private static double toNumber(@Nullable Object value) {
+        if (value instanceof Number number) {
+            return number.doubleValue();
+        }
+        if (value instanceof Boolean flag) {
+            return flag ? 1 : 0;
+        }
+        return (short) String.valueOf(value instanceof Timestamp timestamp ? timestamp.toLocalDateTime() : value)
+                .hashCode();
     }
 
     boolean agreesWith(Measurement other) {

@@ -19,26 +19,28 @@ enum Suite {
     PLANNING,
     /** The time from starting a JVM to the first row. */
     STARTUP,
+    /** Application query patterns on files. One million rows stands for 10,000 and 100,000 orders. */
+    PATTERNS,
     /** The 22 queries of TPC-H on files. One million rows stands for scale factor 0.1. */
     TPCH;
 
     Engine.Storage storage() {
         return switch (this) {
             case MEMORY, PLANNING -> Engine.Storage.MEMORY;
-            case FILE, UNCACHED, STARTUP, TPCH -> Engine.Storage.FILE;
+            case FILE, UNCACHED, STARTUP, PATTERNS, TPCH -> Engine.Storage.FILE;
             case SYNC -> Engine.Storage.SYNCED_FILE;
         };
     }
 
     int cacheMegabytes(int rows) {
-        return Math.max(1, Math.min(2000, rows / (this == UNCACHED ? 62_500 : 4_000)));
+        return Math.max(this == PATTERNS ? 250 : 1, Math.min(2000, rows / (this == UNCACHED ? 62_500 : 4_000)));
     }
 
     /** Returns whether the engine can be configured like the others. */
     boolean includes(Engine engine) {
         return switch (this) {
             case SYNC -> engine != Engine.H2;
-            case UNCACHED -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
+            case UNCACHED, PATTERNS -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             default -> true;
         };
     }
@@ -53,6 +55,7 @@ enum Suite {
                 case UNCACHED -> workloads.uncachedFile();
                 case PLANNING -> workloads.newStatements();
                 case STARTUP -> workloads.startup();
+                case PATTERNS -> Patterns.run(trial);
                 case TPCH -> new Tpch(trial, connection).run();
             }
         }

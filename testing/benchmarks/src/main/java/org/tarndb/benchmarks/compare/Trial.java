@@ -1,5 +1,7 @@
 package org.tarndb.benchmarks.compare;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -15,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.tarndb.cli.workload.Target;
 
 /** One suite on one database. It runs in its own JVM and writes its measurements to standard output. */
@@ -24,15 +27,24 @@ final class Trial {
         void run(PreparedStatement statement, SplittableRandom random) throws SQLException;
     }
 
+    /** Work that executes statements. */
+    interface Task {
+        void run() throws SQLException;
+    }
+
     final Engine engine;
     final Target target;
     final Path directory;
     final int rows;
-    private final double millis;
+    final double millis;
+    final Pattern patternFilter;
+    private final Suite suite;
     private final int timeoutSeconds;
     private final SplittableRandom seeds = new SplittableRandom(42);
 
-    private Trial(Suite suite, Engine engine, Path directory, int rows, double seconds) {
+    private Trial(Suite suite, Engine engine, Path directory, int rows, double seconds, Pattern patternFilter) {
+        this.suite = suite;
+        this.patternFilter = patternFilter;
         this.engine = engine;
         this.target = engine.createTarget(directory, suite.storage(), suite.cacheMegabytes(rows));
         this.directory = directory;
@@ -41,7 +53,7 @@ final class Trial {
         this.timeoutSeconds = 3 + rows / 1_000_000;
     }
 
-    /** Runs a trial. The arguments are the suite, the engine, the directory, the row count and the seconds. */
+    /** Runs a trial. The arguments are the suite, engine, directory, row count, seconds and pattern filter. */
     public static void main(String[] args) throws Exception {
         Suite suite = Suite.valueOf(args[0]);
         suite.run(new Trial(
@@ -49,7 +61,14 @@ final class Trial {
                 Engine.valueOf(args[1]),
                 Path.of(args[2]),
                 Integer.parseInt(args[3]),
-                Double.parseDouble(args[4])));
+                Double.parseDouble(args[4]),
+                Pattern.compile(args[5])));
+    }
+
+    /** Returns this trial on an empty database in a subdirectory. */
+    Trial withNewDatabase(String name) throws IOException {
+        return new Trial(
+                suite, engine, Files.createDirectory(directory.resolve(name)), rows, millis / 1000, patternFilter);
     }
 
     static double millisSince(long startNanos) {
@@ -116,27 +135,45 @@ final class Trial {
     }
 
     private Measurement executeOnce(String workload, Connection connection, String sql) throws SQLException {
-        // SQLite's driver applies the query timeout only to lock waits.
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         try (Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(timeoutSeconds);
-            Future<?> unused = timer.schedule(
-                    () -> {
-                        statement.cancel();
-                        return true;
-                    },
-                    timeoutSeconds,
-                    TimeUnit.SECONDS);
-            long start = System.nanoTime();
-            try (ResultSet result = statement.executeQuery(sql)) {
-                List<Double> answer = Measurement.digest(result);
-                return new Measurement(workload, "ms", millisSince(start), false, answer);
-            } catch (SQLException e) {
-                if (millisSince(start) < (timeoutSeconds - 1) * 1000) {
-                    throw e;
+            List<Double> answer = new ArrayList<>();
+            double[] elapsedMillis = {0};
+            boolean completed = runWithTimeout(0, List.of(statement), () -> {
+                long start = System.nanoTime();
+                try (ResultSet result = statement.executeQuery(sql)) {
+                    answer.addAll(Measurement.digest(result));
+                } finally {
+                    elapsedMillis[0] = millisSince(start);
                 }
-                return new Measurement(workload, "ms", millisSince(start), true, List.of());
+            });
+            return new Measurement(workload, "ms", elapsedMillis[0], !completed, answer);
+        }
+    }
+
+    /** Runs a task, and cancels its statements if it is seconds late. Returns whether the task completed. */
+    boolean runWithTimeout(double expectedMillis, List<? extends Statement> statements, Task task) throws SQLException {
+        long limitMillis = (long) expectedMillis + timeoutSeconds * 1000L;
+        long start = System.nanoTime();
+        // SQLite's driver applies the query timeout only to lock waits.
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        try {
+            for (Statement statement : statements) {
+                Future<?> unused = timer.schedule(
+                        () -> {
+                            statement.cancel();
+                            return true;
+                        },
+                        limitMillis,
+                        TimeUnit.MILLISECONDS);
             }
+            task.run();
+            return true;
+        } catch (SQLException e) {
+            if (millisSince(start) < limitMillis - 1000) {
+                throw e;
+            }
+            return false;
         } finally {
             timer.shutdownNow();
         }

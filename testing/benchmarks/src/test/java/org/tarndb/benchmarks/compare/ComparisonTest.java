@@ -10,7 +10,9 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.cli.support.Commands;
@@ -27,6 +29,36 @@ class ComparisonTest {
         assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Read by key, file | rows/s |"));
         assertEquals(
                 1400, ImageIO.read(output.resolve("comparison.png").toFile()).getWidth());
+    }
+
+    @Test
+    @Tag("slow")
+    void patternsReturnSameAnswersAsSqlite(@TempDir Path output) throws IOException {
+        StringWriter console = new StringWriter();
+        int exitCode = Commands.create(new CompareCommand())
+                .setOut(new PrintWriter(console))
+                .execute(
+                        "--suite=patterns",
+                        "--engine=tarn,sqlite",
+                        "--rows=1000",
+                        "--seconds=0.001",
+                        "--output=" + output);
+        assertEquals(0, exitCode, console::toString);
+        assertTrue(Files.readString(output.resolve("patterns.md")).contains("| find by id |"));
+    }
+
+    @Test
+    void summarizesPatterns() {
+        Comparison comparison = new Comparison(List.of(Engine.TARN, Engine.H2, Engine.SQLITE));
+        Map.of(Engine.TARN, List.of(10, 100), Engine.H2, List.of(5, 20), Engine.SQLITE, List.of(8, 10))
+                .forEach((engine, times) -> {
+                    comparison.add(engine, new Measurement("find" + Patterns.SMALL, "us", times.get(0)));
+                    comparison.add(engine, new Measurement("find" + Patterns.LARGE, "us", times.get(1)));
+                });
+        String table = comparison.patternTable();
+        assertTrue(table.contains("| find | 100 | 20 | 10 | 2.00x | **10x** | 10x |"), table);
+        assertTrue(table.contains("0 of 1 patterns. Beyond 30x: 0. Worst: find (10x)."), table);
+        assertTrue(table.contains("better peer: find."), table);
     }
 
     @Test
