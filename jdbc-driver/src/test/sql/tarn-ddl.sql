@@ -53,10 +53,11 @@ ALTER TABLE filled ADD b int DEFAULT nextval('shared'), ADD c int DEFAULT currva
 
 -- CHECK TABLE does not rely on a NOT VALID constraint.
 CREATE TABLE violated (a int, b int);
+CREATE INDEX violated_a ON violated (a);
 CREATE TABLE keys (k int PRIMARY KEY);
 INSERT INTO violated VALUES (-1, NULL);
 --> COUNT 1
 ALTER TABLE violated ADD CHECK (a > 0) NOT VALID, ADD NOT NULL b NOT VALID, ADD FOREIGN KEY (a) REFERENCES keys NOT VALID;
 CHECK TABLE violated;
---> OK|violated_a_fkey|1|index
+--> OK|violated_a|1|index
 --> OK|violated|1|rows

@@ -180,7 +180,7 @@ class OnlineDdlTest {
                 "DELETE FROM t WHERE id = 1; ALTER TABLE t ALTER a SET NOT NULL",
                 "ALTER TABLE t ADD n int; DELETE FROM t WHERE id = 1; CREATE INDEX ON p (id)",
                 "ALTER TABLE p ADD n int; SELECT 1 FROM p WHERE id = 1; ALTER TABLE t VALIDATE CONSTRAINT later",
-                "UPDATE t SET a = 0 WHERE a IS NULL; ALTER TABLE t ALTER a SET NOT NULL",
+                "UPDATE t SET a = 2 WHERE a = 1; ALTER TABLE t ALTER a SET NOT NULL",
                 "SELECT 1; ALTER DOMAIN d ADD CHECK (VALUE > 0)",
                 "SELECT 1; ALTER DOMAIN d SET NOT NULL",
                 "ALTER DOMAIN d ADD CONSTRAINT c CHECK (VALUE > 0) NOT VALID; ALTER DOMAIN d VALIDATE CONSTRAINT c",

@@ -94,7 +94,7 @@ final class PgConstraintViews {
                 .column("contype text", PgConstraint::type)
                 .column("condeferrable bool", ofForeignKey(ForeignKeyDef::deferrable, false))
                 .column("condeferred bool", ofForeignKey(ForeignKeyDef::initiallyDeferred, false))
-                .column("conenforced bool", ofForeignKey(ForeignKeyDef::isEnforced, true))
+                .column("conenforced bool", constraint -> true)
                 .column("convalidated bool", PgConstraint::isValidated)
                 .column(
                         "conrelid oid",

@@ -83,11 +83,11 @@ class DropFailedBuildTest {
                 SqlEngine engine = new SqlEngine(database, () -> {}, SqlEngine.PlanningPath.SIMPLE_FIRST);
                 Client client = new Client(engine);
                 Client dropping = new Client(engine)) {
-            scheduler.holdFutureActors(name -> name.contains("build"));
+            scheduler.holdFutureActors(name -> name.contains("tarn-job"));
             client.run("CREATE TABLE t (id INT PRIMARY KEY, v INT)");
             client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
             client.run("ALTER JOB i PAUSE");
-            Actor builder = scheduler.background("build");
+            Actor builder = scheduler.background("tarn-job");
             builder.release();
             scheduler.runUntilIdle();
             // The build fails, and waits until the removal of its index is durable.

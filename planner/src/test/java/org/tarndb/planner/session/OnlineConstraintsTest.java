@@ -35,7 +35,7 @@ class OnlineConstraintsTest {
         client.run("CREATE TABLE t (id INT PRIMARY KEY, v INT, w INT, x VARCHAR(10))");
         client.run("INSERT INTO p VALUES (10, 110), (20, 120), (30, 130)");
         client.run("INSERT INTO t VALUES (1, 10, 1, 'a'), (2, 20, 2, 'b'), (3, NULL, 3, 'c')");
-        scheduler.holdFutureActors(name -> name.contains("build"));
+        scheduler.holdFutureActors(name -> name.contains("tarn-job"));
     }
 
     @AfterEach
@@ -46,7 +46,7 @@ class OnlineConstraintsTest {
     }
 
     private void runBuild() {
-        scheduler.background("build").release();
+        scheduler.background("tarn-job").release();
         scheduler.runUntilIdle();
     }
 
@@ -330,7 +330,7 @@ class OnlineConstraintsTest {
                         "SELECT index_name FROM information_schema.indexes WHERE table_name = 't' AND is_primary = 'NO'"
                                 + " ORDER BY 1"));
         for (var status : db.database().jobs().statuses()) {
-            scheduler.background("build-" + status.name()).release();
+            scheduler.background("tarn-job-" + status.name()).release();
         }
         scheduler.runUntilIdle();
         all.result();
@@ -365,7 +365,7 @@ class OnlineConstraintsTest {
         client.run("CREATE INDEX x ON t (x) ONLINE NOWAIT");
         client.run("INSERT INTO t VALUES (4, 30, 4, 'd')");
         for (var status : db.database().jobs().statuses()) {
-            scheduler.background("build-" + status.name()).release();
+            scheduler.background("tarn-job-" + status.name()).release();
         }
         scheduler.runUntilIdle();
         for (var status : db.database().jobs().statuses()) {

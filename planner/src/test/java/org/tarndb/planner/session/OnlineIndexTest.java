@@ -41,7 +41,7 @@ class OnlineIndexTest {
     void create() {
         client.run("CREATE TABLE t (id INT PRIMARY KEY, v INT)");
         client.run("INSERT INTO t VALUES (1, 10), (2, 20), (3, 20)");
-        scheduler.holdFutureActors(name -> name.contains("build"));
+        scheduler.holdFutureActors(name -> name.contains("tarn-job"));
     }
 
     @AfterEach
@@ -56,7 +56,7 @@ class OnlineIndexTest {
     }
 
     private void runBuild() {
-        scheduler.background("build").release();
+        scheduler.background("tarn-job").release();
         scheduler.runUntilIdle();
     }
 

@@ -28,12 +28,19 @@ final class ChangedCatalog {
         this.hidesBuiltIndexes = hidesBuiltIndexes;
     }
 
-    Catalog of(Catalog newBase, List<CatalogChange> changes) {
+    /** @param newBase the declared catalog, or its usable form, whose incomplete indexes then stay hidden */
+    Catalog of(Catalog declared, Catalog newBase, List<CatalogChange> changes) {
         if (changed == null || visible == null || base != newBase || !ChangeList.startsWith(changes, applied)) {
-            changed = newBase;
+            changed = declared;
             visible = newBase;
             applied = List.of();
             hiddenIndexIds.clear();
+            if (newBase != declared) {
+                newBase.tables().stream()
+                        .flatMap(table -> table.indexes().stream())
+                        .filter(index -> !index.isActive())
+                        .forEach(index -> hiddenIndexIds.add(index.id()));
+            }
         }
         base = null; // Invalidates the cache if a change fails.
         for (int i = applied.size(); i < changes.size(); i++) {

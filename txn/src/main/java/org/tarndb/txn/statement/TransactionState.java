@@ -191,7 +191,7 @@ public final class TransactionState extends ActiveTransaction {
 
     public VersionReadView viewOf(DatabaseVersion version) {
         return new VersionReadView(
-                version, viewCatalog(version.usableCatalog()), changes.writeSet(), writeSetIndexes, reads);
+                version, viewCatalog(version.catalog(), version.usableCatalog()), changes.writeSet(), writeSetIndexes, reads);
     }
 
     /** Returns a writing statement's view, which rejects stale tables so that a backfill or copy misses no row. */
@@ -349,13 +349,17 @@ public final class TransactionState extends ActiveTransaction {
      * as building, because the versions that it reads lack their entries.
      */
     public Catalog viewCatalog(Catalog base) {
+        return viewCatalog(base, base);
+    }
+
+    private Catalog viewCatalog(Catalog declared, Catalog base) {
         if (changes.catalogChanges().isEmpty()) {
             return base;
         }
         if (readCatalog == null) {
             readCatalog = new ChangedCatalog(true);
         }
-        return readCatalog.of(base, changes.catalogChanges());
+        return readCatalog.of(declared, base, changes.catalogChanges());
     }
 
     /** Returns the tip's catalog with this transaction's changes. */
@@ -366,7 +370,7 @@ public final class TransactionState extends ActiveTransaction {
         if (tipCatalog == null) {
             tipCatalog = new ChangedCatalog(false);
         }
-        return tipCatalog.of(tip, changes.catalogChanges());
+        return tipCatalog.of(tip, tip, changes.catalogChanges());
     }
 
     /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */
