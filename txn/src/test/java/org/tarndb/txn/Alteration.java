@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import org.tarndb.storage.error.Cancellation;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,27 @@ enum Alteration {
                         .map(ordinal -> new IndexColumn(ordinal, false, false))
                         .toList(),
                 unique);
+    }
+
+    /** Creates {@link #PARENT} with the keys below a limit. */
+    static void createParent(TestDatabase db, int keys) {
+            db.run("load", () -> {
+                Transaction transaction = db.begin();
+                transaction.execute("CREATE", Cancellation.never(), scope -> {
+                    TableDef parent = scope.schema()
+                            .createTable(new TableSpec(
+                                    PARENT,
+                                    List.of(column("K", false)),
+                                    List.of(0),
+                                    "P_PKEY",
+                                    List.of()));
+                    for (long key = 0; key < keys; key++) {
+                        scope.rows().insert(parent, parent.layout().encode(new Object[] {key}));
+                    }
+                    return 0;
+                });
+                transaction.commit();
+            });
     }
 
     void apply(SchemaEditor schema) {

@@ -189,23 +189,7 @@ class JobModelTest {
         }
 
         private void load() {
-            db.run("load", () -> {
-                Transaction transaction = db.begin();
-                transaction.execute("CREATE", Cancellation.never(), scope -> {
-                    TableDef parent = scope.schema()
-                            .createTable(new TableSpec(
-                                    Alteration.PARENT,
-                                    List.of(Alteration.column("K", false)),
-                                    List.of(0),
-                                    "P_PKEY",
-                                    List.of()));
-                    for (long key = 0; key < Alteration.B_LIMIT; key++) {
-                        scope.rows().insert(parent, parent.layout().encode(new Object[] {key}));
-                    }
-                    return 0;
-                });
-                transaction.commit();
-            });
+            Alteration.createParent(db, Alteration.B_LIMIT);
             List<Object[]> rows = new ArrayList<>();
             long badId = random.nextInt(4) == 0 ? random.nextInt(WRITERS * rowsPerWriter) : -1;
             for (int i = 0; i < WRITERS; i++) {

@@ -26,6 +26,11 @@ public final class BuildCursor {
         return this == END || (key != null && Arrays.compareUnsigned(rowKey, key) <= 0);
     }
 
+    /** Returns whether this cursor covers fewer keys than another. */
+    public boolean precedes(BuildCursor other) {
+        return this != END && other != START && (other.key == null || !covers(other.key));
+    }
+
     /** Returns the last covered key, or null for {@link #START} and {@link #END}. */
     public byte @Nullable [] key() {
         return key;

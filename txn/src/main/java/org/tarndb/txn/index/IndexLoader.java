@@ -1,5 +1,7 @@
 package org.tarndb.txn.index;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,60 @@ public final class IndexLoader implements AutoCloseable {
     /** Two entries with the same unique key, in ascending order. */
     public record Duplicate(byte[] entry, byte[] next) {}
 
+    /** One pass over rows that feeds the loaders of several indexes. Closing it closes them. */
+    public static final class Scan implements AutoCloseable {
+        private final List<IndexLoader> loaders = new ArrayList<>();
+        private byte @Nullable [] lastRowKey;
+        private long rowsRead;
+        private boolean exhausted;
+
+        private Scan() {}
+
+        private void read(Cursor<byte[]> cursor, long maxRows, RowGate gate) {
+            long admitted = 0;
+            while (rowsRead < maxRows) {
+                if (rowsRead == admitted) {
+                    admitted += gate.admit(rowsRead);
+                }
+                if (rowsRead == admitted) {
+                    break;
+                }
+                if (!cursor.next()) {
+                    exhausted = true;
+                    return;
+                }
+                rowsRead++;
+                byte[] rowKey = cursor.key();
+                byte[] row = cursor.value(); // The tasks of a job convert the same array only once.
+                for (int i = 0; i < loaders.size(); i++) {
+                    loaders.get(i).add(rowKey, row);
+                }
+                lastRowKey = rowKey;
+            }
+            exhausted = !cursor.next();
+        }
+
+        /** Returns the loaders, in the order of their indexes. */
+        public List<IndexLoader> loaders() {
+            return loaders;
+        }
+
+        /** Returns the number of rows read, including rows that have no entry. */
+        public long rowsRead() {
+            return rowsRead;
+        }
+
+        /** Returns the position up to which rows were read, or null if the gate stopped the scan before the first. */
+        public @Nullable BuildCursor end() {
+            return exhausted ? BuildCursor.END : lastRowKey == null ? null : BuildCursor.at(lastRowKey);
+        }
+
+        @Override
+        public void close() {
+            loaders.forEach(IndexLoader::close);
+        }
+    }
+
     private final IndexEntries index;
     private final boolean withValues;
     private final Runnable cancellationCheck;
@@ -50,10 +106,8 @@ public final class IndexLoader implements AutoCloseable {
     /** Replaces the sorter if the entries arrive in order. */
     private final @Nullable StoreLoader presorted;
 
-    private byte @Nullable [] lastRowKey;
-    private long rowsRead;
+    private final KeyWriter writer = new KeyWriter();
     private long entriesRead;
-    private boolean exhausted;
     private boolean limitsKeys = true;
     private @Nullable Duplicate duplicate;
 
@@ -86,37 +140,35 @@ public final class IndexLoader implements AutoCloseable {
     }
 
     /**
-     * Reads rows and feeds their entries to the sorter.
+     * Reads rows once and feeds their entries to a loader for each index.
      *
      * @param maxRows the maximum number of rows to read
-     * @param sortBytes the memory budget of the sort
+     * @param sortBytes the memory budget, which the sorts share equally
      * @param gate paces the scan, may stop it early, and is notified of spills
      * @param cancellationCheck called about every {@link RowGate#CHECK_ROWS} entries while sorting and loading; throws
      *     to cancel
      * @throws UncomputableKeyException if an index expression fails for a row
      * @throws TarnException DISK_FULL, IO_ERROR, or an error from a callback
      */
-    public static IndexLoader read(
-            IndexEntries index,
+    public static Scan read(
+            List<IndexEntries> indexes,
             Cursor<byte[]> cursor,
             long maxRows,
             SortSpace space,
             long sortBytes,
             RowGate gate,
             Runnable cancellationCheck) {
-        return read(
-                new IndexLoader(index, SortedStore.empty(), space, maxRows, sortBytes, gate, cancellationCheck),
-                cursor,
-                maxRows,
-                gate);
-    }
-
-    private static IndexLoader read(IndexLoader load, Cursor<byte[]> cursor, long maxRows, RowGate gate) {
+        long share = sortBytes / Math.max(1, indexes.stream().filter(index -> !index.isSorted()).count());
+        Scan scan = new Scan();
         try {
-            load.read(cursor, maxRows, gate);
-            return load;
+            for (IndexEntries index : indexes) {
+                scan.loaders.add(
+                        new IndexLoader(index, SortedStore.empty(), space, maxRows, share, gate, cancellationCheck));
+            }
+            scan.read(cursor, maxRows, gate);
+            return scan;
         } catch (RuntimeException | Error e) {
-            load.close();
+            scan.close();
             throw e;
         }
     }
@@ -143,68 +195,42 @@ public final class IndexLoader implements AutoCloseable {
         RowGate gate = RowGate.reporting(read -> cancellationCheck.run());
         IndexLoader loader = new IndexLoader(index, changed, space, rows.size(), sortBytes, gate, cancellationCheck);
         loader.limitsKeys = limitsKeys;
-        try (IndexLoader load = read(loader, cursor, rows.size(), gate)) {
-            return load.build();
+        try (Scan scan = new Scan()) {
+            scan.loaders.add(loader);
+            scan.read(cursor, rows.size(), gate);
+            return loader.build();
         } catch (UncomputableKeyException e) {
             throw UncomputableKeyException.buildError(index, e.rowKey(), e.reason());
         }
     }
 
-    private void read(Cursor<byte[]> cursor, long maxRows, RowGate gate) {
-        KeyWriter writer = new KeyWriter();
-        long admitted = 0;
-        while (rowsRead < maxRows) {
-            if (rowsRead == admitted) {
-                admitted += gate.admit(rowsRead);
-            }
-            if (rowsRead == admitted) {
-                break;
-            }
-            if (!cursor.next()) {
-                exhausted = true;
-                return;
-            }
-            rowsRead++;
-            lastRowKey = cursor.key();
-            byte[] row = cursor.value();
-            if (write(writer, cursor)) {
-                if (limitsKeys && writer.length() > StoreSpace.MAX_KEY_BYTES && changed.get(cursor.key()) == null) {
-                    target.checkKeyLength(writer.length(), index.table().name().toString());
-                }
-                if (presorted != null) {
-                    presorted.add(writer.buffer(), 0, writer.length(), index.value(row));
-                } else {
-                    sorter.add(writer.buffer(), 0, writer.length(), withValues ? index.value(row) : null);
-                }
-                entriesRead++;
-            }
+    private void add(byte[] rowKey, byte[] row) {
+        if (!write(rowKey, row)) {
+            return;
         }
-        exhausted = !cursor.next();
+        if (limitsKeys && writer.length() > StoreSpace.MAX_KEY_BYTES && changed.get(rowKey) == null) {
+            target.checkKeyLength(writer.length(), index.table().name().toString());
+        }
+        if (presorted != null) {
+            presorted.add(writer.buffer(), 0, writer.length(), index.value(row));
+        } else {
+            sorter.add(writer.buffer(), 0, writer.length(), withValues ? index.value(row) : null);
+        }
+        entriesRead++;
     }
 
-    private boolean write(KeyWriter writer, Cursor<byte[]> row) {
+    private boolean write(byte[] rowKey, byte[] row) {
         try {
-            return index.write(writer, row.value(), row.key());
+            return index.write(writer, row, rowKey);
         } catch (TarnException e) {
             if (!index.isEvaluationError(e)) {
                 throw e;
             }
-            byte[] key = row.key();
-            if (changed.get(key) != null) {
+            if (changed.get(rowKey) != null) {
                 return false;
             }
-            throw new UncomputableKeyException(key, e);
+            throw new UncomputableKeyException(index.index(), rowKey, e);
         }
-    }
-
-    /** Returns the number of rows read, including rows that have no entry. */
-    public long rowsRead() {
-        return rowsRead;
-    }
-
-    /** Returns the position up to which rows were read, or null if the gate stopped the scan before the first row. */
-    public @Nullable BuildCursor end() {
-        return exhausted ? BuildCursor.END : lastRowKey == null ? null : BuildCursor.at(lastRowKey);
     }
 
     /**
@@ -295,7 +321,7 @@ public final class IndexLoader implements AutoCloseable {
         return value == null ? IndexEntries.NO_VALUE : value;
     }
 
-    /** Releases the sort memory and temporary files. Never throws. */
+    /** Releases the sort memory and temporary files. Never throws, and may be called again. */
     @Override
     public void close() {
         sorter.close();

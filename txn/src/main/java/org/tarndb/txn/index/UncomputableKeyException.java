@@ -1,5 +1,6 @@
 package org.tarndb.txn.index;
 
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.error.TarnException;
@@ -11,13 +12,19 @@ import org.tarndb.storage.error.TarnException;
 public final class UncomputableKeyException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final transient IndexDef index;
     private final transient byte[] rowKey;
     private final TarnException reason;
 
-    UncomputableKeyException(byte[] rowKey, TarnException reason) {
+    UncomputableKeyException(IndexDef index, byte[] rowKey, TarnException reason) {
         super(null, reason, false, false);
+        this.index = index;
         this.rowKey = rowKey;
         this.reason = reason;
+    }
+
+    public IndexDef index() {
+        return index;
     }
 
     public byte[] rowKey() {

@@ -54,9 +54,9 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
                 : rows().estimate(upTo(index.cursor()));
     }
 
-    /** Returns the rows after the build cursor, which must not be at the end. */
-    Cursor<byte[]> remainingRows() {
-        return rows().uncachedCursor(new KeyRange(index.cursor().key(), false, null, true));
+    /** Returns the rows after the build cursor, up to a later position. */
+    Cursor<byte[]> rowsUpTo(BuildCursor end) {
+        return rows().uncachedCursor(new KeyRange(index.cursor().key(), false, end.key(), true));
     }
 
     /** Returns the key range from the start of the table to {@code end} (inclusive). */

@@ -2,6 +2,10 @@ package org.tarndb.txn.job;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
+import java.util.Objects;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -24,7 +28,8 @@ import org.tarndb.txn.index.UncomputableKeyException;
 import org.tarndb.txn.job.StepTree.Conflict;
 
 /**
- * The operations of an index build: step and activate.
+ * The operations that build a group of indexes of one table: step and activate. The indexes share each step's scan, but
+ * each has its own build cursor and is installed and activated separately.
  *
  * <p>Each operation is a single attempt that blocks only for pacing; {@link JobWorker} waits for commits and retries.
  * Every attempt reads the build cursor from the tip (the newest prepared version), so a rolled-back step needs no
@@ -37,8 +42,11 @@ final class IndexBuilder {
     /** A few seconds of work. Each step costs a checkpoint and, if unique, a pass over the earlier entries. */
     private static final long MIN_DURABLE_STEP_ROWS = 2_000_000;
 
+    /** Sorts with less memory would spend more time on merging than a shared scan saves. */
+    private static final long MIN_SORT_BYTES = 1 << 20;
+
     private final CommitPipeline pipeline;
-    private final IndexDef index;
+    private final List<IndexDef> indexes;
     private final JobProgress progress;
     private final JobOptions options;
     private final SortSpace sortSpace;
@@ -47,30 +55,37 @@ final class IndexBuilder {
     private final JobPacer pacer;
 
     private long stepRows;
-    /** The cursor at which the next step starts unless a step is rolled back. Null before the first step. */
-    private @Nullable BuildCursor expectedCursor;
+    /** The cursor of each index after its latest step, by index ID. */
+    private final Map<Long, BuildCursor> expectedCursors = new HashMap<>();
 
     IndexBuilder(
             CommitPipeline pipeline,
-            IndexDef index,
+            List<IndexDef> indexes,
             JobProgress progress,
             JobOptions options,
             SortSpace sortSpace,
             Clock clock,
             JobPacer pacer) {
         this.pipeline = pipeline;
-        this.index = index;
+        this.indexes = indexes;
         this.progress = progress;
         this.options = options;
         this.sortSpace = sortSpace;
-        this.throttle = new CatchUpThrottle(pipeline, index.tableId(), clock, progress, options.sliceNanos(), pacer::check);
+        this.throttle = new CatchUpThrottle(pipeline, indexes.get(0).tableId(), clock, progress, options.sliceNanos(), pacer::check);
         this.clock = clock;
         this.pacer = pacer;
 
         this.stepRows = options.stepRows();
     }
 
-    /** Indexes the next range of rows and prepares a commit that advances the build cursor past them. */
+    List<IndexDef> indexes() {
+        return indexes;
+    }
+
+    /**
+     * Indexes the next range of rows, and prepares the commits that advance the build cursors past them. Returns the
+     * last of these commits, or {@link StepOutcome.Complete} if all indexes are complete.
+     */
     StepOutcome step(long sortBytes) {
         try (Pin pin = sortSpace.stores().pin()) {
             return pinnedStep(sortBytes);
@@ -78,43 +93,82 @@ final class IndexBuilder {
     }
 
     private StepOutcome pinnedStep(long sortBytes) {
-        BuildState state = BuildState.find(pipeline.tip(), index);
-        if (state == null) {
-            return new StepOutcome.Dropped();
+        DatabaseVersion tip = pipeline.tip();
+        List<BuildState> states = new ArrayList<>();
+        BuildCursor start = BuildCursor.END;
+        for (IndexDef index : indexes) {
+            BuildState state = BuildState.find(tip, index);
+            if (state == null) {
+                return new StepOutcome.Dropped();
+            }
+            states.add(state);
+            detectRestart(state);
+            start = state.index().cursor().precedes(start) ? state.index().cursor() : start;
         }
-        if (state.index().isComplete()) {
+        if (start == BuildCursor.END) {
             return new StepOutcome.Complete();
         }
-        detectRestart(state.index().cursor());
-
-        long scanStartNanos = clock.nanoTime();
-        IndexEntries entries = state.entries();
-        long total = state.rows().size();
-        long maxRows = Math.min(
-                stepRows,
-                state.rows().hasRuns() && !pacer.isOverdue()
-                        ? Math.max(MIN_DURABLE_STEP_ROWS, total / DURABLE_STEPS + 1)
-                        : total);
-        // Only the leader decides uniqueness, and only until the activation.
-        boolean unique = index.unique() && pipeline.isLeader() && !state.isActive();
-        progress.setPhase(JobPhase.SCANNING);
-        pacer.startScan(state.rowsCovered(), state.rows().size());
-        BuildCursor end;
-        SortedStore tree;
-        IndexLoader.Duplicate duplicate;
-        try (IndexLoader loader = IndexLoader.read(
-                entries, state.remainingRows(), Math.min(maxRows, total), sortSpace, sortBytes, pacer, pacer::check)) {
-            end = loader.end();
-            if (end == null) {
-                return new StepOutcome.Retry();
+        // The indexes that lag behind are scanned only up to the next cursor, from where they share the scan again.
+        BuildCursor limit = BuildCursor.END;
+        List<BuildState> lagging = new ArrayList<>();
+        long sorts = 0;
+        for (BuildState state : states) {
+            BuildCursor cursor = state.index().cursor();
+            if (start.precedes(cursor)) {
+                limit = cursor.precedes(limit) ? cursor : limit;
+            } else if (state.entries().isSorted() || ++sorts <= Math.max(1, sortBytes / MIN_SORT_BYTES)) {
+                lagging.add(state);
             }
-            pacer.endScan(loader.rowsRead());
-            progress.setPhase(JobPhase.SORTING);
-            tree = loader.mergeInto(state.index().entries(), unique);
-            duplicate = loader.duplicate();
-        } catch (UncomputableKeyException e) {
-            return resolveConflict(state, new Conflict.UncomputableKey(e.rowKey(), e.reason()));
         }
+        try {
+            return scan(lagging, limit, sortBytes);
+        } catch (UncomputableKeyException e) {
+            return resolveConflict(
+                    Objects.requireNonNull(BuildState.find(tip, e.index())),
+                    new Conflict.UncomputableKey(e.rowKey(), e.reason()));
+        }
+    }
+
+    /** Advances indexes that have the same cursor, at most up to {@code limit}. */
+    private StepOutcome scan(List<BuildState> states, BuildCursor limit, long sortBytes) {
+        BuildState first = states.get(0);
+        long scanStartNanos = clock.nanoTime();
+        long total = first.rows().size();
+        long maxRows = first.rows().hasRuns() && !pacer.isOverdue()
+                ? Math.max(MIN_DURABLE_STEP_ROWS, total / DURABLE_STEPS + 1)
+                : total;
+        progress.setPhase(JobPhase.SCANNING);
+        pacer.startScan(first.rowsCovered(), total);
+        try (IndexLoader.Scan scan = IndexLoader.read(
+                states.stream().map(BuildState::entries).toList(),
+                first.rowsUpTo(limit),
+                Math.min(Math.min(stepRows, maxRows), total),
+                sortSpace,
+                sortBytes,
+                pacer,
+                pacer::check)) {
+            BuildCursor end = scan.end();
+            StepOutcome outcome = new StepOutcome.Retry();
+            if (end == null) {
+                return outcome;
+            }
+            pacer.endScan(scan.rowsRead());
+            for (int i = 0; i < states.size() && (i == 0 || outcome instanceof StepOutcome.Prepared); i++) {
+                outcome = load(states.get(i), scan.loaders().get(i), end == BuildCursor.END ? limit : end, scanStartNanos);
+            }
+            return outcome;
+        }
+    }
+
+    /** Sorts the scanned entries of one index, and installs them. */
+    private StepOutcome load(BuildState state, IndexLoader loader, BuildCursor end, long scanStartNanos) {
+        IndexEntries entries = state.entries();
+        // Only the leader decides uniqueness, and only until the activation.
+        boolean unique = state.definition().unique() && pipeline.isLeader() && !state.isActive();
+        progress.setPhase(JobPhase.SORTING);
+        SortedStore tree = loader.mergeInto(state.index().entries(), unique);
+        IndexLoader.Duplicate duplicate = loader.duplicate();
+        loader.close();
         pacer.check(); // A very small step may not have reached a cancellation check.
         if (duplicate != null) {
             return resolveConflict(state, conflict(entries, duplicate));
@@ -134,11 +188,11 @@ final class IndexBuilder {
     }
 
     /** Counts a restart if a rollback has moved the cursor back. */
-    private void detectRestart(BuildCursor cursor) {
-        if (expectedCursor != null && !expectedCursor.equals(cursor)) {
+    private void detectRestart(BuildState state) {
+        BuildCursor expected = expectedCursors.put(state.index().indexId(), state.index().cursor());
+        if (expected != null && expected != state.index().cursor()) {
             progress.recordRestart();
         }
-        expectedCursor = cursor;
     }
 
     private static Conflict conflict(IndexEntries entries, IndexLoader.Duplicate found) {
@@ -153,6 +207,7 @@ final class IndexBuilder {
      * catching up does not converge, halves the step size for the next attempt.
      */
     private StepOutcome install(BuildState from, StepTree tree, BuildCursor end, long scanStartNanos) {
+        IndexDef index = from.definition();
         StepCommit install = new StepCommit(index, tree, from.index().cursor(), end, options, clock, progress);
         progress.setPhase(JobPhase.CATCHING_UP);
         throttle.startStep(scanStartNanos);
@@ -172,7 +227,7 @@ final class IndexBuilder {
             }
             try {
                 PendingCommit prepared = pipeline.prepare(install, null);
-                expectedCursor = end;
+                expectedCursors.put(index.id(), end);
                 return new StepOutcome.Prepared(prepared);
             } catch (StepCommit.AbandonedException e) {
                 if (e.reason() instanceof StepCommit.Cause.Conflicting found) {
@@ -209,10 +264,10 @@ final class IndexBuilder {
         }
     }
 
-    /** Prepares the commit that activates the index, provided that the index is complete in the tip. */
-    StepOutcome activate() {
+    /** Prepares the commit that activates an index, provided that it is complete in the tip. */
+    StepOutcome activate(IndexDef index) {
         long epoch = pipeline.epoch();
-        StepOutcome violation = pipeline.isReplicated() && index.unique() ? verifyUniqueness() : null;
+        StepOutcome violation = pipeline.isReplicated() && index.unique() ? verifyUniqueness(index) : null;
         if (violation != null) {
             return violation;
         }
@@ -231,7 +286,7 @@ final class IndexBuilder {
      * Searches the complete index for duplicates that this node accepted as a follower, and returns null if there are
      * none. While the node leads, writers cannot add any.
      */
-    private @Nullable StepOutcome verifyUniqueness() {
+    private @Nullable StepOutcome verifyUniqueness(IndexDef index) {
         try (Pin pin = sortSpace.stores().pin()) {
             BuildState state = BuildState.find(pipeline.confirmed(), index);
             if (state == null || !state.index().isComplete()) {
@@ -251,7 +306,7 @@ final class IndexBuilder {
      * are confirmed and unchanged in the tip. If they are merely prepared, the job must wait for their outcome.
      */
     private StepOutcome resolveConflict(BuildState state, Conflict conflict) {
-        BuildState tip = BuildState.find(pipeline.tip(), index);
+        BuildState tip = BuildState.find(pipeline.tip(), state.definition());
         if (tip == null) {
             return new StepOutcome.Dropped();
         }
@@ -282,7 +337,7 @@ final class IndexBuilder {
             byte[] first = IndexEntries.join(duplicate.key(), duplicate.otherRowKey());
             byte[] second = IndexEntries.join(duplicate.key(), duplicate.rowKey());
             return new StepOutcome.Failed(
-                    index.isReplacement()
+                    state.definition().isReplacement()
                             ? IndexLoader.corruptionError(state.table(), entries, first, second)
                             : IndexLoader.duplicateError(state.table(), entries, first, second));
         }
@@ -301,7 +356,7 @@ final class IndexBuilder {
     }
 
     private boolean containsRow(DatabaseVersion version, BuildState state, byte[] rowKey) {
-        TableVersion table = version.table(index.tableId());
+        TableVersion table = version.table(state.table().id());
         byte[] row = state.rows().get(rowKey);
         return table != null && row != null && sameVersion(table.rows().get(rowKey), row);
     }

@@ -1,5 +1,8 @@
 package org.tarndb.txn.job;
 
+import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.Set;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.tarndb.storage.catalog.IndexDef;
@@ -90,7 +93,7 @@ final class JobWorker implements Runnable {
             buildIndexes();
             List<Long> keyIds = job.target().foreignKeyIds();
             for (int i = 0; i < keyIds.size(); i++) {
-                startTask(keyIds.size() - i);
+                startScan(keyIds.size() - i);
                 validate(keyIds.get(i));
             }
             while (job.target() instanceof JobTarget.Alteration change && !cutOver(change.job())) {
@@ -121,16 +124,25 @@ final class JobWorker implements Runnable {
     }
 
     /** Starts a scan that is followed by {@code remaining - 1} others. A new foreign key reports each scan in full. */
-    private void startTask(int remaining) {
+    private void startScan(int remaining) {
         if (job.target() instanceof JobTarget.Alteration change) {
-            int fills = change.job().conversion().hasFills() ? 1 : 0;
-            int count = Math.max(
-                    remaining,
-                    fills
-                            + job.indexesIn(pipeline.confirmed()).size()
-                            + change.foreignKeyIds().size());
+            int count = Math.max(remaining, (change.job().conversion().hasFills() ? 1 : 0) + scansAfterFill());
             job.pacer().startTask(count - remaining, count);
         }
+    }
+
+    private int scansAfterFill() {
+        return scanGroups(job.indexesIn(pipeline.confirmed())).size() + job.target().foreignKeyIds().size();
+    }
+
+    /** Groups the indexes that share a scan. The rekeyed tasks rely on the activation of the earlier ones. */
+    private List<List<IndexDef>> scanGroups(List<IndexDef> indexes) {
+        Set<Long> rekeyed = job.target() instanceof JobTarget.Alteration change
+                ? change.job().tasks().stream().filter(JobDef.Task::rekeyed).map(task -> task.index().id()).collect(Collectors.toSet())
+                : Set.of();
+        return List.copyOf(indexes.stream()
+                .collect(Collectors.groupingBy(index -> rekeyed.contains(index.id()), TreeMap::new, Collectors.toList()))
+                .values());
     }
 
     /** Attempts to fill the rows, or waits for the leader to. Returns true once the confirmed version needs no more. */
@@ -145,9 +157,7 @@ final class JobWorker implements Runnable {
             job.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
             return false;
         }
-        startTask(job.indexesIn(pipeline.confirmed()).size()
-                + definition.foreignKeyIds().size()
-                + 1);
+        startScan(scansAfterFill() + 1);
         job.pacer().awaitResume();
         hints.collect(job.indexesIn(pipeline.confirmed()));
         job.pacer().limitScan(SAVE_NANOS);
@@ -170,22 +180,30 @@ final class JobWorker implements Runnable {
         List<IndexDef> indexes = job.target() instanceof JobTarget.Index only
                 ? List.of(only.index())
                 : job.indexesIn(pipeline.confirmed());
-        for (int i = 0; i < indexes.size(); i++) {
-            IndexDef index = indexes.get(i);
-            BuildState state = BuildState.find(pipeline.confirmed(), index);
-            if (state != null && state.isActive() && state.index().isComplete()) {
-                progress.setBuilt(index.id(), true);
-            } else {
-                startTask(indexes.size() - i + job.target().foreignKeyIds().size());
-                buildIndex(index, indexes);
+        List<List<IndexDef>> groups = scanGroups(indexes);
+        for (int i = 0; i < groups.size(); i++) {
+            if (!groups.get(i).stream().allMatch(this::isFinished)) {
+                startScan(groups.size() - i + job.target().foreignKeyIds().size());
+            }
+            IndexBuilder builder = new IndexBuilder(
+                    pipeline, groups.get(i), progress, context.options(), context.sorts(), env.clock(), job.pacer());
+            for (IndexDef index : groups.get(i)) {
+                buildIndex(builder, index, indexes);
             }
         }
         hints.close();
     }
 
-    private void buildIndex(IndexDef index, List<IndexDef> all) {
-        IndexBuilder builder = new IndexBuilder(
-                pipeline, index, progress, context.options(), context.sorts(), env.clock(), job.pacer());
+    private boolean isFinished(IndexDef index) {
+        BuildState state = BuildState.find(pipeline.confirmed(), index);
+        return state != null && state.isActive() && state.index().isComplete();
+    }
+
+    private void buildIndex(IndexBuilder builder, IndexDef index, List<IndexDef> all) {
+        if (isFinished(index)) {
+            progress.setBuilt(index.id(), true);
+            return;
+        }
         progress.setPhase(JobPhase.SCANNING);
         while (!advance(builder, index, all)) {
             stop.throwIfCancelled();
@@ -294,11 +312,11 @@ final class JobWorker implements Runnable {
         return false;
     }
 
-    /** Runs a step, or activates the index if it is complete. Returns true once the activation is confirmed. */
+    /** Runs a step, or activates an index if its group is complete. Returns true once the activation is confirmed. */
     private boolean advance(IndexBuilder builder, IndexDef index, List<IndexDef> all) {
         job.pacer().awaitResume();
         hints.collect(all);
-        StepOutcome outcome = step(builder, index);
+        StepOutcome outcome = step(builder);
         if (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(JobPhase.ACTIVATING);
             if (!finalizeEntries(index)) {
@@ -311,7 +329,7 @@ final class JobWorker implements Runnable {
             if (pipeline.isReplicated() && !awaitQuorum(index)) {
                 return false;
             }
-            outcome = builder.activate();
+            outcome = builder.activate(index);
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 return awaitActivation(prepared.commit());
             }
@@ -332,21 +350,24 @@ final class JobWorker implements Runnable {
     }
 
     /** Runs a step and, unless it is the last, has a checkpoint store it so that a restart continues from there. */
-    private StepOutcome step(IndexBuilder builder, IndexDef index) {
+    private StepOutcome step(IndexBuilder builder) {
         Checkpointer checkpointer = context.checkpointer();
-        BuildState before = BuildState.find(pipeline.tip(), index);
-        if (before != null && !before.index().isComplete()) {
-            progress.setBuilt(index.id(), false);
+        DatabaseVersion tip = pipeline.tip();
+        for (IndexDef index : builder.indexes()) {
+            if (!isCompleteIn(tip, index)) {
+                progress.setBuilt(index.id(), false);
+            }
         }
+        BuildState before = BuildState.find(tip, builder.indexes().get(0));
         if (checkpointer == null || before == null) {
             return builder.step(hints.sortBytes());
         }
-        awaitCompaction(index, checkpointer);
+        builder.indexes().forEach(index -> awaitCompaction(index, checkpointer));
         job.pacer()
                 .limitScan(context.sorts().stores().space(before.table()).isOnDisk() ? SAVE_NANOS : MEMORY_SAVE_NANOS);
         StepOutcome outcome = builder.step(hints.sortBytes());
         if (outcome instanceof StepOutcome.Prepared prepared
-                && !isCompleteIn(prepared.commit().version(), index)) {
+                && !builder.indexes().stream().allMatch(index -> isCompleteIn(prepared.commit().version(), index))) {
             await(JobWait.Reason.CHECKPOINT, prepared.commit(), stop);
             checkpointer.requestCheckpoint();
         }

@@ -118,6 +118,8 @@ final class JobPlanner {
             recorder.requireBlocking("The rows of a table that loses its primary key need new row IDs.");
             return null;
         }
+        // Indexes are built in the order of their IDs, and the rekeyed ones must come last.
+        target.foreignKeys().forEach(this::planForeignKey);
         if (newKeys) {
             addTask(target.primaryKeyIndex(), Task.Kind.INDEX, false);
         }
@@ -137,7 +139,6 @@ final class JobPlanner {
         for (IndexDef index : newKeys ? target.indexes() : indexes) {
             stores.put(index.id(), addTask(index, Task.Kind.INDEX, rekeyed));
         }
-        target.foreignKeys().forEach(this::planForeignKey);
         if (tasks.isEmpty() && foreignKeyIds.isEmpty()) {
             return null;
         }

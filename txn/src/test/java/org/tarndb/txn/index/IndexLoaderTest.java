@@ -108,15 +108,16 @@ class IndexLoaderTest {
 
     private @Nullable SortedStore step(
             IndexEntries index, SortedStore rows, KeyRange range, SortedStore before, long sortBytes) {
-        try (IndexLoader load = IndexLoader.read(
-                index,
+        try (IndexLoader.Scan scan = IndexLoader.read(
+                List.of(index),
                 rows.cursor(range),
                 rows.estimate(range),
                 space,
                 sortBytes,
                 RowGate.reporting(read -> {}),
                 () -> {})) {
-            assertEquals(rows.estimate(range), load.rowsRead());
+            assertEquals(rows.estimate(range), scan.rowsRead());
+            IndexLoader load = scan.loaders().get(0);
             SortedStore tree = load.mergeInto(before, index.index().unique());
             IndexLoader.Duplicate duplicate = load.duplicate();
             assertEquals(tree == null, duplicate != null);

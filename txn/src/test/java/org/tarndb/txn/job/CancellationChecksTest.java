@@ -140,7 +140,7 @@ class CancellationChecksTest {
     private IndexBuilder builder(JobOptions options) {
         sortBytes = options.sortMemoryBytes();
         SortSpace space = new SortSpace(SortFiles.in(files, Path.of("/db/tmp")), memory, StoreManager.HEAP);
-        return new IndexBuilder(pipeline, INDEX, progress, options, space, new ManualClock(), pacer);
+        return new IndexBuilder(pipeline, List.of(INDEX), progress, options, space, new ManualClock(), pacer);
     }
 
     private static JobOptions options(long stepRows, long sortBytes) {

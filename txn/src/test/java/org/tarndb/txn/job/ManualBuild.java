@@ -81,12 +81,12 @@ public final class ManualBuild {
         IndexDef index = pipeline.tip().catalog().index(name);
         return index == null
                 ? Outcome.DROPPED
-                : toOutcome(builder(index, () -> {}).activate());
+                : toOutcome(builder(index, () -> {}).activate(index));
     }
 
     private IndexBuilder builder(IndexDef index, Runnable onCheck) {
         JobProgress progress = new JobProgress();
-        return new IndexBuilder(pipeline, index, progress, options, space, scheduler, pacer(progress, onCheck));
+        return new IndexBuilder(pipeline, List.of(index), progress, options, space, scheduler, pacer(progress, onCheck));
     }
 
     private JobPacer pacer(JobProgress progress, Runnable onCheck) {

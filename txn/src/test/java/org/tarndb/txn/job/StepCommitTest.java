@@ -97,15 +97,15 @@ class StepCommitTest {
     }
 
     private static SortedStore load(BuildState state, KeyRange range) {
-        try (IndexLoader load = IndexLoader.read(
-                state.entries(),
+        try (IndexLoader.Scan scan = IndexLoader.read(
+                List.of(state.entries()),
                 state.rows().cursor(range),
                 state.rows().estimate(range),
                 SortSpace.HEAP,
                 1 << 20,
                 RowGate.reporting(read -> {}),
                 () -> {})) {
-            return load.build();
+            return scan.loaders().get(0).build();
         }
     }
 

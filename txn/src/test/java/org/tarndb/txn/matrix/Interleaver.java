@@ -6,11 +6,11 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /** Generators of interleavings: merges of sequences that preserve the order within each sequence. */
-final class Interleaver {
+public final class Interleaver {
     private Interleaver() {}
 
     /** Visits all C(n + m, n) interleavings of two sequences. */
-    static <T> void forEach(List<T> first, List<T> second, Consumer<List<T>> action) {
+    public static <T> void forEach(List<T> first, List<T> second, Consumer<List<T>> action) {
         merge(first, 0, second, 0, new ArrayList<>(), action);
     }
 
