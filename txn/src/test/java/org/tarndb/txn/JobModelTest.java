@@ -142,7 +142,8 @@ class JobModelTest {
             this.rowsPerWriter = random.nextInt(6) == 0 ? 40 : 4;
             this.options = JobOptions.DEFAULT.withStepRows(rowsPerWriter / 4 * (2 + random.nextInt(6)));
             // A rate limit lets writers commit in the middle of a step.
-            this.settings = JobSettings.DEFAULT.withMaxRowsPerSecond(random.nextBoolean() ? 0 : 5L * rowsPerWriter);
+            // With little memory, the indexes take turns in a shared scan.
+            this.settings = JobSettings.DEFAULT.withMaxRowsPerSecond(random.nextBoolean() ? 0 : 5L * rowsPerWriter).withMemoryBytes(seed % 4 == 0 ? 1 << 20 : 0);
             this.ending = random.nextBoolean() ? Ending.ONLINE : pick(List.of(Ending.values()));
             Set<Alteration> picked = new TreeSet<>();
             for (int i = random.nextInt(3); i >= 0; i--) {

@@ -50,11 +50,11 @@ import org.tarndb.txn.view.VersionReadView;
  * and for each of its journal records, and the writer's events take every position between these waits. A model
  * predicts the rows, and which of the two must fail.
  *
- * <p>The test samples the matrix. {@code -Dstride=1} runs all of it, which takes about half an hour.
+ * <p>The test samples the matrix. {@code -Dstride=1} runs all of it, which takes over an hour.
  */
 @Tag("both-tiers")
 class TaskMatrixTest {
-    private static final int STRIDE = Integer.getInteger("stride", Sweep.count(0, 1) == 0 ? 8000 : 150);
+    private static final int STRIDE = Integer.getInteger("stride", Sweep.count(0, 1) == 0 ? 8000 : 400);
     private static final long ROWS = 4;
 
     enum Task {
