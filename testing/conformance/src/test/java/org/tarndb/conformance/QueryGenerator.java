@@ -1,5 +1,10 @@
 package org.tarndb.conformance;
 
+import org.tarndb.conformance.Query.Value;
+import org.tarndb.conformance.Query.Slot;
+import java.util.function.Supplier;
+import java.time.LocalDate;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,16 +21,19 @@ import java.util.stream.Stream;
  * integer expression, <code>{x}</code> for an expression of one randomly chosen type, <code>{c}</code> for a comparison operator,
  * and <code>{f}</code> for the FROM clause.
  */
-final class QueryGenerator {
+class QueryGenerator {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w)}");
     private static final List<String> TYPES = List.of("i", "i", "n", "s", "b", "d");
 
-    private static final Map<String, List<String>> LITERALS = Map.of(
-            "i", List.of("0", "1", "2", "3", "(-1)", "7", "NULL::int"),
-            "n", List.of("0.0", "1.0", "1.50", "2.5", "(-0.25)", "3.00", "NULL::numeric"),
-            "s", List.of("''::text", "'a'::text", "'ab'::text", "'B'::text", "'a b '::text", "NULL::text"),
-            "b", List.of("TRUE", "FALSE", "NULL::boolean"),
-            "d", List.of("DATE '2024-01-31'", "DATE '2024-02-29'", "DATE '1999-12-31'", "NULL::date"));
+    private static final Map<String, String> TYPE_NAMES =
+            Map.of("i", "int", "n", "numeric", "s", "text", "b", "boolean", "d", "date");
+
+    private static final Map<String, List<?>> CONSTANTS = Map.of(
+            "i", List.of(0, 1, 2, 3, -1, 7),
+            "n", Stream.of("0.0", "1.0", "1.50", "2.5", "-0.25", "3.00").map(BigDecimal::new).toList(),
+            "s", List.of("", "a", "ab", "B", "a b "),
+            "b", List.of(true, false),
+            "d", Stream.of("2024-01-31", "2024-02-29", "1999-12-31").map(LocalDate::parse).toList());
 
     private static final Map<String, List<String>> OPERATIONS = Map.of(
             "i",
@@ -109,7 +117,8 @@ final class QueryGenerator {
             "SELECT {x} FROM {f} ORDER BY 1 FETCH FIRST 2 ROWS WITH TIES",
             "WITH w AS (SELECT {x} k FROM {f} WHERE {b}) SELECT l.k, count(r.k) FROM w l LEFT JOIN w r ON l.k {c} r.k GROUP BY 1");
 
-    private final Random random;
+    final Random random;
+    private final List<Slot> slots = new ArrayList<>();
     private int aliasCount;
 
     /** A FROM clause and a predicate on its rows. */
@@ -130,30 +139,73 @@ final class QueryGenerator {
                         + pick("(i)", "(i DESC, s)", "(n, i)", "(s)", "(d NULLS FIRST)", "(upper(s))", "(i) WHERE b"));
             }
             for (int id = random.nextInt(9); id > 0; id--) {
-                statements.add(expand(
-                        "INSERT INTO " + table + " VALUES (" + id + ", {i}, {n}, {s}, {b}, {d})", "i", List.of(), 0));
+                statements.add(withLiterals(expand(
+                        "INSERT INTO " + table + " VALUES (" + id + ", {i}, {n}, {s}, {b}, {d})", "i", List.of(), 0)));
             }
         }
         return statements;
     }
 
-    String query() {
-        aliasCount = 0;
+    Query query() {
+        reset();
         String type = pick(TYPES);
         if (random.nextInt(8) > 0) {
-            return select(pick(QUERIES), type, List.of(), 1 + random.nextInt(2));
+            String template = pick(QUERIES);
+            return finish(select(template, type, List.of(), 1 + random.nextInt(2)), template.contains(" ORDER BY 1"));
         }
         String branch = "SELECT {x}, {b} FROM {f} WHERE {b}";
-        return select(branch, type, List.of(), 1)
-                + pick(" UNION ", " INTERSECT ", " EXCEPT ")
-                + pick("", "ALL ")
-                + select(branch, type, List.of(), 1);
+        return finish(
+                select(branch, type, List.of(), 1)
+                        + pick(" UNION ", " INTERSECT ", " EXCEPT ")
+                        + pick("", "ALL ")
+                        + select(branch, type, List.of(), 1),
+                false);
     }
 
+    /** Returns a filter whose FROM clause has the alias {@code a0}. */
     Filter filter() {
-        aliasCount = 0;
+        reset();
         List<String> scope = new ArrayList<>();
-        return new Filter(from(scope, 1), expression("b", scope, 3));
+        return new Filter(withLiterals(from(scope, 1)), withLiterals(expression("b", scope, 3)));
+    }
+
+    /** Starts a statement. */
+    final void reset() {
+        aliasCount = 0;
+        slots.clear();
+    }
+
+    final Query finish(String text, boolean ordered) {
+        return new Query(text, List.copyOf(slots), ordered);
+    }
+
+    final String newAlias() {
+        return "a" + aliasCount++;
+    }
+
+    final String slot(String parameter, Supplier<Value> values) {
+        slots.add(new Slot(parameter, values));
+        return "#" + (slots.size() - 1) + "#";
+    }
+
+    private String withLiterals(String text) {
+        Query query = finish(text, false);
+        return query.withLiterals(query.draw());
+    }
+
+    private Value constant(String type) {
+        List<?> values = CONSTANTS.getOrDefault(type, List.of());
+        if (random.nextInt(values.size() + 1) == 0) {
+            return new Value("NULL::" + TYPE_NAMES.get(type), null);
+        }
+        Object value = pick(values);
+        return new Value(
+                switch (type) {
+                    case "s" -> "'" + value + "'::text";
+                    case "d" -> "DATE '" + value + "'";
+                    default -> "(" + value + ")";
+                },
+                value);
     }
 
     private String select(String template, String type, List<String> outerScope, int depth) {
@@ -186,22 +238,22 @@ final class QueryGenerator {
     }
 
     private String table(List<String> scope, List<String> lateralScope, int depth) {
+        String alias = newAlias();
         String source = "t" + random.nextInt(3);
         if (depth > 0 && random.nextInt(5) == 0) {
             String template = pick("(SELECT", "(SELECT DISTINCT")
                     + " {i} id, {i} i, {n} n, {s} s, {b} b, {d} d FROM {f} WHERE {b})";
             source = (lateralScope.isEmpty() ? "" : "LATERAL ") + select(template, "i", lateralScope, depth - 1);
         }
-        String alias = "a" + aliasCount++;
         scope.add(alias);
         return source + " " + alias;
     }
 
-    private String expression(String type, List<String> scope, int depth) {
+    final String expression(String type, List<String> scope, int depth) {
         int choice = random.nextInt(20);
         if (depth == 0 || choice < (type.equals("b") ? 2 : 8)) {
             return scope.isEmpty() || random.nextInt(4) == 0
-                    ? pick(LITERALS.getOrDefault(type, List.of()))
+                    ? slot("CAST(? AS " + TYPE_NAMES.get(type) + ")", () -> constant(type))
                     : pick(scope) + "." + (type.equals("i") ? pick("i", "id") : type);
         }
         if (depth > 1 && choice >= 17) {
@@ -247,11 +299,11 @@ final class QueryGenerator {
                         }));
     }
 
-    private String pick(String... choices) {
+    final String pick(String... choices) {
         return pick(List.of(choices));
     }
 
-    private String pick(List<String> choices) {
+    final <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 }

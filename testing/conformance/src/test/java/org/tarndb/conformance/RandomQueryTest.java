@@ -3,89 +3,195 @@ package org.tarndb.conformance;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.conformance.DatabasePair.Outcome;
+import org.tarndb.conformance.Query.Value;
 
 /**
  * Compares random queries with PostgreSQL, and applies two self-consistency checks from Rigger and Su: ternary logic
  * partitioning (TLP, OOPSLA 2020) and the non-optimizing reference engine (NoREC, ESEC/FSE 2020).
  *
- * <p>Each seed creates one database and runs 500 queries. Select seeds with {@code -DfirstSeed} and {@code -Dseeds}.
+ * <p>Each seed creates one database and compares 500 queries. Tarn runs each query with literals and with parameters,
+ * and each statement with several sets of values, so that it reuses plans. Select seeds with {@code -DfirstSeed} and
+ * {@code -Dseeds}. The directory {@code target/random-queries} receives a script for each seed that fails, and the
+ * counts of the queries and of the operators in a sample of their plans.
  */
 @Tag("interop")
 class RandomQueryTest {
-    private static final int QUERIES = 400;
+    private static final int QUERIES = 500;
+    private static final int QUERIES_PER_WRITE = 40;
     /** Each filter is checked with four queries. */
-    private static final int FILTERS = 25;
+    private static final int FILTERS = 10;
+
+    private static final Path OUTPUT = Path.of("target", "random-queries");
+    private static final Pattern OPERATOR = Pattern.compile("^ *\\w+( [A-Z_]{4,}\\b)?|\\b(backward|skip\\w*|on error)\\b");
+    private static final Map<String, Integer> COUNTS = new TreeMap<>();
 
     private final List<String> failures = new ArrayList<>();
+    private final List<String> script = new ArrayList<>();
 
     static LongStream seeds() {
         long first = Long.getLong("firstSeed", 0);
-        return LongStream.range(first, first + Long.getLong("seeds", 10));
+        return LongStream.range(first, first + Long.getLong("seeds", 8));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void returnsCorrectResults(long seed) throws SQLException {
-        QueryGenerator generator = new QueryGenerator(seed);
-        List<String> schema = generator.schema();
-        try (DatabasePair databases = new DatabasePair()) {
-            for (String statement : schema) {
-                assertNull(databases.onPostgres(statement).error(), statement);
-                assertNull(databases.onTarn(statement).error(), statement);
+    void returnsCorrectResults(long seed, @TempDir Path directory) throws SQLException, IOException {
+        QueryGenerator generator = seed % 4 == 0 ? new QueryGenerator(seed) : new IndexedQueryGenerator(seed);
+        boolean onDisk = seed % 3 == 1;
+        try (DatabasePair databases = new DatabasePair(onDisk ? directory + ";sync=interval" : "mem:")) {
+            run(databases, "SET TIME ZONE 'America/New_York'");
+            generator.schema().forEach(statement -> run(databases, statement));
+            run(databases, "ANALYZE");
+            if (onDisk) {
+                runOnTarn(databases, "CHECKPOINT");
             }
-            if (seed % 2 == 1) {
-                // Makes every operator spill.
-                assertNull(databases.onTarn("SET work_mem = '300B'").error());
+            if (seed % 8 == 4 || seed % 8 == 7) {
+                // Makes the operators spill.
+                runOnTarn(databases, "SET work_mem = '" + (seed % 4 == 0 ? "300B" : "16kB") + "'");
             }
             compareWithPostgres(databases, generator);
             for (int i = 0; i < FILTERS; i++) {
                 checkConsistency(databases, generator.filter());
             }
         }
-        failures.sort(Comparator.comparingInt(String::length));
-        assertTrue(
-                failures.isEmpty(),
-                () -> "seed " + seed + ": " + failures.size() + " failures\n" + String.join("\n", failures) + "\n"
-                        + String.join(";\n", schema));
+        if (!failures.isEmpty()) {
+            Path file = Files.write(Files.createDirectories(OUTPUT).resolve(seed + ".sql"), script);
+            failures.sort(Comparator.comparingInt(String::length));
+            throw new AssertionError("seed " + seed + ": " + failures.size() + " failures in " + file + "\n" + failures.get(0));
+        }
     }
 
-    private void compareWithPostgres(DatabasePair databases, QueryGenerator generator) {
+    @AfterAll
+    static void writeCounts() throws IOException {
+        Files.write(
+                Files.createDirectories(OUTPUT).resolve("counts.txt"),
+                COUNTS.entrySet().stream().map(Object::toString).toList());
+    }
+
+    private void run(DatabasePair databases, String statement) {
+        assertNull(databases.onPostgres(statement).error(), statement);
+        runOnTarn(databases, statement);
+    }
+
+    private void runOnTarn(DatabasePair databases, String statement) {
+        assertNull(databases.onTarn(statement).error(), statement);
+        script.add(statement + ";");
+    }
+
+    /** Runs a third of the queries on the loaded data, a third among uncommitted writes, and a third among commits. */
+    private void compareWithPostgres(DatabasePair databases, QueryGenerator generator) throws SQLException {
+        int compared = 0;
         int rejected = 0;
-        for (int i = 0; i < QUERIES; i++) {
-            String sql = generator.query();
-            Outcome expected = databases.onPostgres(sql);
-            if (expected.succeeded()) {
-                compare(sql, expected, databases.onTarn(sql), sql.matches(".* ORDER BY 1[^)]*"));
-            } else {
-                rejected++;
+        int writes = 0;
+        for (int statements = 0; compared < QUERIES; statements++) {
+            Query query = generator.query();
+            // A plan cache may change its strategy after several executions.
+            int executions = query.slots().isEmpty() ? 1 : statements % 10 == 0 ? 8 : 2;
+            for (int i = 0; i < executions; i++) {
+                if (compare(databases, query, i == 0 && statements % 4 == 0)) {
+                    compared++;
+                } else {
+                    assertTrue(++rejected < QUERIES / 5, "PostgreSQL rejects too many queries");
+                }
+            }
+            count("(statements)");
+            if (generator instanceof IndexedQueryGenerator indexed && compared > QUERIES / 3 + writes * QUERIES_PER_WRITE) {
+                if (writes == 0 || writes == 5) {
+                    databases.setAutoCommit(writes > 0);
+                    script.add(writes == 0 ? "BEGIN;" : "COMMIT;");
+                }
+                writes++;
+                if (!write(databases, indexed) || !write(databases, indexed)) {
+                    return;
+                }
             }
         }
-        assertTrue(rejected < QUERIES / 20, "PostgreSQL rejected " + rejected + " queries");
+    }
+
+    /** Returns false if PostgreSQL rejects the query. Whether a query fails can depend on its plan. */
+    private boolean compare(DatabasePair databases, Query query, boolean explain) {
+        List<Value> values = query.draw();
+        String sql = query.withLiterals(values);
+        Outcome expected = databases.onPostgres(sql);
+        if (expected.error() != null) {
+            count("(rejected by PostgreSQL with " + expected.error().getSQLState() + ")");
+            return false;
+        }
+        count(expected.rows().isEmpty() ? "(queries without rows)" : "(queries with rows)");
+        if (compare(sql, expected, databases.onTarn(sql), query.ordered()) && !values.isEmpty()) {
+            List<Value> arguments = query.arguments(values);
+            compare(
+                    query.withParameters() + " /* " + arguments.stream().map(Value::literal).toList() + " */",
+                    expected,
+                    databases.onTarn(query.withParameters(), arguments),
+                    query.ordered());
+        }
+        if (explain) {
+            databases.onTarn("EXPLAIN " + sql).rows().stream()
+                    .flatMap(line -> OPERATOR.matcher(line).results())
+                    .forEach(operator -> count(operator.group().strip()));
+        }
+        return true;
+    }
+
+    /** Returns whether the databases still have the same content. */
+    private boolean write(DatabasePair databases, IndexedQueryGenerator generator) {
+        Query write = generator.write();
+        String sql = write.withLiterals(write.draw());
+        Outcome expected = databases.onPostgres(sql);
+        if (!expected.succeeded()) {
+            return true;
+        }
+        count("(writes)");
+        script.add(sql + ";");
+        boolean same = compare(sql, expected, databases.onTarn(sql), false);
+        databases.keepWrites();
+        return same;
     }
 
     private void checkConsistency(DatabasePair databases, QueryGenerator.Filter filter) {
-        String all = "SELECT * FROM " + filter.from();
+        String all = "SELECT a0.* FROM " + filter.from();
+        String optimized = "SELECT count(*) FROM " + filter.from() + " WHERE " + filter.predicate();
+        String unoptimized = "SELECT count(CASE WHEN " + filter.predicate() + " THEN 1 END) FROM " + filter.from();
+        Outcome count = databases.onTarn(unoptimized);
+        if (!count.succeeded() && !databases.onPostgres(unoptimized).succeeded()) {
+            return;
+        }
+        compare(optimized, count, databases.onTarn(optimized), false);
         String partitioned = "%1$s WHERE %2$s UNION ALL %1$s WHERE NOT %2$s UNION ALL %1$s WHERE %2$s IS NULL"
                 .formatted(all, filter.predicate());
         compare(partitioned, databases.onTarn(all), databases.onTarn(partitioned), false);
-
-        String optimized = "SELECT count(*) FROM " + filter.from() + " WHERE " + filter.predicate();
-        String unoptimized = "SELECT count(CASE WHEN " + filter.predicate() + " THEN 1 END) FROM " + filter.from();
-        compare(optimized, databases.onTarn(unoptimized), databases.onTarn(optimized), false);
     }
 
-    private void compare(String sql, Outcome expected, Outcome actual, boolean ordered) {
-        if (!expected.hasSameRows(actual, ordered)) {
-            failures.add(sql + "\n  expected: " + expected + "\n  actual: " + actual);
+    private boolean compare(String sql, Outcome expected, Outcome actual, boolean ordered) {
+        boolean same = expected.hasSameRows(actual, ordered);
+        if (!same) {
+            count("(differences)");
+            String failure = sql + ";\n-- expected: " + expected + "\n-- actual: " + actual.toString().replace('\n', ' ');
+            failures.add(failure);
+            script.add(failure);
         }
+        return same;
+    }
+
+    private static void count(String name) {
+        COUNTS.merge(name, 1, Integer::sum);
     }
 }

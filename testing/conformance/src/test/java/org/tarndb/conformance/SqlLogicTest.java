@@ -47,7 +47,7 @@ class SqlLogicTest {
         List<String> failures = new ArrayList<>();
         int queries = 0;
         int compared = 0;
-        try (DatabasePair databases = new DatabasePair()) {
+        try (DatabasePair databases = new DatabasePair("mem:")) {
             for (String record : read(script).split("\n\n+", -1)) {
                 List<String> lines = record.lines()
                         .filter(line -> !line.matches("(#|skipif|onlyif).*"))

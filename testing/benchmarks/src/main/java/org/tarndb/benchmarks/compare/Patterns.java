@@ -54,11 +54,6 @@ final class Patterns {
         this.orders = orders;
     }
 
-    /** Returns the number of orders in the large database. The small one has a tenth of them. */
-    static int largeSize(int rows) {
-        return Math.max(10_000, rows / 10);
-    }
-
     static void run(Trial trial) throws SQLException, IOException {
         String[] sections;
         try (InputStream in = Objects.requireNonNull(Patterns.class.getResourceAsStream("patterns.sql"))) {
@@ -72,14 +67,36 @@ final class Patterns {
                 patterns.put(nameAndText[0], statements);
             }
         }
-        for (String size : List.of(SMALL, LARGE)) {
-            Trial sized = trial.withNewDatabase(size.equals(SMALL) ? "small" : "large");
-            try (Connection connection = sized.target.connect()) {
-                Patterns suite = new Patterns(sized, connection, largeSize(trial.rows) / (size.equals(SMALL) ? 10 : 1));
-                suite.load(statements(sections[0], trial.engine));
-                suite.measureAll(patterns, size);
+        Trial large = trial.withNewDatabase("large");
+        try (Connection smallConnection = trial.target.connect();
+                Connection largeConnection = large.target.connect()) {
+            int orders = Math.max(10_000, trial.rows / 10);
+            Map<String, Patterns> sizes = new LinkedHashMap<>();
+            sizes.put(SMALL, new Patterns(trial, smallConnection, orders / 10));
+            sizes.put(LARGE, new Patterns(large, largeConnection, orders));
+            for (Patterns size : sizes.values()) {
+                size.load(statements(sections[0], trial.engine));
+            }
+            measure(trial, patterns, sizes);
+        }
+    }
+
+    /** Alternates between the patterns and the sizes, so that the JIT compiler treats all of them alike. */
+    private static void measure(Trial trial, Map<String, List<String>> patterns, Map<String, Patterns> sizes)
+            throws SQLException {
+        Map<String, Prepared> all = new LinkedHashMap<>();
+        for (Map.Entry<String, List<String>> pattern : patterns.entrySet()) {
+            for (Map.Entry<String, Patterns> size : sizes.entrySet()) {
+                all.put(pattern.getKey() + size.getKey(), size.getValue().new Prepared(pattern.getKey(), pattern.getValue()));
             }
         }
+        for (int round = 0; round < ROUNDS; round++) {
+            for (Prepared pattern : all.values()) {
+                pattern.runRound(round == 0);
+            }
+        }
+        all.forEach((name, pattern) ->
+                trial.report(new Measurement(name, "us", pattern.bestMicros, pattern.timedOut, pattern.answer)));
     }
 
     private static List<String> statements(String text, Engine engine) {
@@ -106,23 +123,6 @@ final class Patterns {
                         .replace("CUSTOMERS", String.valueOf(orders / 4))
                         .replace("PRODUCTS", String.valueOf(orders / 10)));
             }
-        }
-    }
-
-    /** Runs every pattern once before it measures any, so that the JIT compiler has seen all of them. */
-    private void measureAll(Map<String, List<String>> patterns, String size) throws SQLException {
-        List<Prepared> all = new ArrayList<>();
-        for (Map.Entry<String, List<String>> pattern : patterns.entrySet()) {
-            all.add(new Prepared(pattern.getKey(), pattern.getValue()));
-        }
-        for (int round = 0; round < ROUNDS; round++) {
-            for (Prepared pattern : all) {
-                pattern.runRound(round == 0);
-            }
-        }
-        for (Prepared pattern : all) {
-            trial.report(
-                    new Measurement(pattern.name + size, "us", pattern.bestMicros, pattern.timedOut, pattern.answer));
         }
     }
 
@@ -158,7 +158,6 @@ final class Patterns {
 
     /** The prepared statements of one pattern, and its results so far. Closing the connection closes the statements. */
     private final class Prepared {
-        final String name;
         final List<Double> answer = new ArrayList<>();
         double bestMicros = Double.MAX_VALUE;
         boolean timedOut;
@@ -172,7 +171,6 @@ final class Patterns {
         private double remainingMillis;
 
         Prepared(String name, List<String> texts) throws SQLException {
-            this.name = name;
             Matcher times = REPETITIONS.matcher(name);
             repetitions = times.find() ? Integer.parseInt(times.group(1)) : 1;
             writes = texts.stream().anyMatch(sql -> !sql.startsWith("SELECT") && !sql.startsWith("WITH"));
