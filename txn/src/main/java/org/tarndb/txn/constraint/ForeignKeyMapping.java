@@ -142,7 +142,7 @@ final class ForeignKeyMapping {
                 referencing,
                 supportingIndex,
                 prefixes,
-                prefixes.size() == 1 ? null : row -> Arrays.equals(existingReference(row), referencedKey));
+                row -> Arrays.equals(existingReference(row), referencedKey));
     }
 
     /** Returns the prefix of the keys that have the given leading values, and then a text followed by a space. */
@@ -172,6 +172,16 @@ final class ForeignKeyMapping {
             values[i] = referenced.layout().get(referencedRow, referencedCodec.column(i));
         }
         return values;
+    }
+
+    /** Returns the referencing columns whose domain is not that of the referenced column. */
+    List<Integer> columnsOfOtherDomains() {
+        return IntStream.range(0, key.columns().size())
+                .filter(part -> !Objects.equals(
+                        referencing.columns().get(key.columns().get(part)).domain(),
+                        referenced.columns().get(referencedCodec.column(part)).domain()))
+                .mapToObj(key.columns()::get)
+                .toList();
     }
 
     SqlType referencedType(int part) {

@@ -31,7 +31,7 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.view.WriteSet;
 
 /**
- * The catalog change that starts a build by adding the unfinished index or foreign key. It is recomputed from the tip
+ * The catalog change that starts a job by adding the unfinished index or foreign key. It is recomputed from the tip
  * on every attempt, so it can be retried after a cascading rollback.
  */
 abstract class Registration {
@@ -97,7 +97,7 @@ abstract class Registration {
             if (conflicts(transaction, registered) && !conflicts(transaction, tip.catalog())) {
                 throw new TarnException(
                                 ErrorCode.OBJECT_IN_USE,
-                                "online build of \"" + name() + "\" conflicts with an uncommitted schema change")
+                                "job for \"" + name() + "\" conflicts with an uncommitted schema change")
                         .withDetail(
                                 "Transaction " + transaction.id() + " has dropped or altered an object that it needs.")
                         .withHint("Retry after that transaction ends.");
@@ -181,10 +181,7 @@ abstract class Registration {
         };
     }
 
-    /**
-     * The registration for {@code ADD FOREIGN KEY ... ONLINE}. The key is enforced at once if an existing index starts
-     * with the referencing columns; otherwise a supporting index is built first.
-     */
+    /** The registration for {@code ADD FOREIGN KEY ... ONLINE}. The key is enforced at once. */
     static final class OfForeignKey extends Registration {
         private final ForeignKeySpec spec;
         private final long keyId;
@@ -214,31 +211,7 @@ abstract class Registration {
         List<CatalogChange> changes(Catalog catalog, TableDef table) {
             requireFreeConstraintName(table, spec.name());
             ReferencedKey referenced = ReferencedKey.find(catalog, table, spec);
-            OptionalLong supporting = SupportingIndex.find(table, referenced.columns());
-            List<CatalogChange> changes = new ArrayList<>();
-            if (supporting.isEmpty()) {
-
-                IndexShape shape =
-                        SupportingIndex.spec(spec.name(), referenced.columns()).shape();
-                changes.add(new CatalogChange.CreateIndex(
-                        new IndexDef(indexId, spec.name(), table.id(), shape, true, IndexState.BUILDING)
-                                .withOptions(options)));
-            }
-            changes.add(new CatalogChange.AddForeignKey(
-                    table.id(),
-                    new ForeignKeyDef(
-                            keyId,
-                            spec.name(),
-                            referenced.columns(),
-                            referenced.table().id(),
-                            referenced.indexId(),
-                            spec.onDelete(),
-                            spec.onUpdate(),
-                            spec.deferrable(),
-                            spec.initiallyDeferred(),
-                            supporting.orElse(indexId),
-                            supporting.isEmpty() ? ForeignKeyState.BUILDING : ForeignKeyState.VALIDATING)));
-            return changes;
+            return SupportingIndex.register(table, referenced.define(keyId, spec, indexId), options);
         }
 
         @Override
@@ -331,7 +304,7 @@ abstract class Registration {
             return List.of();
         }
 
-        /** Detects only online builds, because the locks exclude all other conflicting DDL. */
+        /** Detects only index and foreign key jobs, because the locks exclude all other conflicting DDL. */
         @Override
         List<CatalogChange> changesFor(DatabaseVersion tip, List<ActiveTransaction> transactions) {
             if (tip.catalog().table(plannedTable().id()) != plannedTable()) {
