@@ -1,20 +1,20 @@
 package org.tarndb.conformance;
 
-import org.tarndb.conformance.Query.Value;
-import java.time.OffsetDateTime;
-import java.sql.Timestamp;
-import java.sql.PreparedStatement;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Timestamp;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.conformance.Query.Value;
 import org.tarndb.storage.testkit.PostgresServer;
 
 /** An empty Tarn database and an empty PostgreSQL schema, for running the same statements on both. */

@@ -32,7 +32,8 @@ final class IndexedQueryGenerator extends QueryGenerator {
     /** The first timestamp, two days before New York's clocks change. */
     private static final LocalDateTime SPRING = LocalDateTime.of(2024, 3, 8, 0, 0);
 
-    private static final List<String> COLUMNS = List.of("id", "id", "k", "k", "k", "u", "i", "n", "s", "d", "t", "t", "f");
+    private static final List<String> COLUMNS =
+            List.of("id", "id", "k", "k", "k", "u", "i", "n", "s", "d", "t", "t", "f");
 
     private static final List<String> INDEXES = List.of(
             "(k[| DESC| NULLS FIRST])",
@@ -180,10 +181,12 @@ final class IndexedQueryGenerator extends QueryGenerator {
         List<String> statements = new ArrayList<>();
         for (int number = 0; number < SIZES.size(); number++) {
             String table = "t" + number;
-            statements.add(constant("CREATE TABLE " + table + " (id [INT|BIGINT] NOT NULL, i INT, n [NUMERIC|NUMERIC(6, 2)],"
-                    + " s [TEXT|VARCHAR(40)], b BOOLEAN, d DATE, k [INT|INT|BIGINT|SMALLINT], u INT[| UNIQUE| UNIQUE],"
-                    + " t [TIMESTAMP|TIMESTAMP|TIMESTAMPTZ], f [FLOAT8|REAL]"
-                    + "[, PRIMARY KEY (id)|, PRIMARY KEY (id)|, PRIMARY KEY (id)|, UNIQUE (id)|, PRIMARY KEY (i, id)|])"));
+            statements.add(
+                    constant(
+                            "CREATE TABLE " + table + " (id [INT|BIGINT] NOT NULL, i INT, n [NUMERIC|NUMERIC(6, 2)],"
+                                    + " s [TEXT|VARCHAR(40)], b BOOLEAN, d DATE, k [INT|INT|BIGINT|SMALLINT], u INT[| UNIQUE| UNIQUE],"
+                                    + " t [TIMESTAMP|TIMESTAMP|TIMESTAMPTZ], f [FLOAT8|REAL]"
+                                    + "[, PRIMARY KEY (id)|, PRIMARY KEY (id)|, PRIMARY KEY (id)|, UNIQUE (id)|, PRIMARY KEY (i, id)|])"));
             boolean keyed = statements.get(statements.size() - 1).contains("(i, id)");
             statements.add("INSERT INTO " + table + " SELECT g, "
                     + String.join(
@@ -216,7 +219,9 @@ final class IndexedQueryGenerator extends QueryGenerator {
     }
 
     private String orNull(String value) {
-        return random.nextInt(4) == 0 ? value : "CASE WHEN " + scatter(10 + random.nextInt(60)) + " > 0 THEN " + value + " END";
+        return random.nextInt(4) == 0
+                ? value
+                : "CASE WHEN " + scatter(10 + random.nextInt(60)) + " > 0 THEN " + value + " END";
     }
 
     @Override
@@ -322,11 +327,18 @@ final class IndexedQueryGenerator extends QueryGenerator {
                         .mapToObj(i -> condition(pick(scope)))
                         .collect(Collectors.joining(pick(" AND ", " AND ", " OR "), "(", ")"));
             case "page" -> fill("LIMIT <limit>[|| OFFSET <limit>]", alias, outer);
-            case "limit" -> remember("?", () -> integer(List.of(0, 1, 1, 2, 5, 5, 20, 70).get(random.nextInt(8))));
+            case "limit" ->
+                remember("?", () -> integer(List.of(0, 1, 1, 2, 5, 5, 20, 70).get(random.nextInt(8))));
             case "divisor" -> remember("CAST(? AS int)", () -> integer(random.nextInt(4)));
             case "optional" ->
-                remember("CAST(? AS int)", () -> random.nextInt(3) == 0 ? new Value("NULL::int", null) : integer(random.nextInt(KEYS)));
-            case "like" -> remember("?", () -> text(pick("a", "B", "a_", "a\\_", "", "%") + random.nextInt(7) + pick("%", "%", "_", "")));
+                remember(
+                        "CAST(? AS int)",
+                        () -> random.nextInt(3) == 0 ? new Value("NULL::int", null) : integer(random.nextInt(KEYS)));
+            case "like" ->
+                remember(
+                        "?",
+                        () -> text(
+                                pick("a", "B", "a_", "a\\_", "", "%") + random.nextInt(7) + pick("%", "%", "_", "")));
             case "same" -> lastSlot;
             case "v" -> constantFor(column, false);
             case "near" -> constantFor(column, true);
@@ -354,7 +366,9 @@ final class IndexedQueryGenerator extends QueryGenerator {
     private String constantFor(String column, boolean near) {
         int usualType = random.nextInt(8);
         return remember("?", () -> {
-            lastPosition = near ? lastPosition + random.nextInt(12) : random.nextInt(pick(List.of(4, 25, KEYS, KEYS, KEYS + 20)));
+            lastPosition = near
+                    ? lastPosition + random.nextInt(12)
+                    : random.nextInt(pick(List.of(4, 25, KEYS, KEYS, KEYS + 20)));
             return value(column, lastPosition, random.nextInt(12) == 0 ? random.nextInt(8) : usualType);
         });
     }
@@ -373,10 +387,14 @@ final class IndexedQueryGenerator extends QueryGenerator {
                     : new Value("TIMESTAMP '" + time + "'", time);
         }
         int number = column.equals("i") ? position % 7 : position;
-        BigDecimal decimal = BigDecimal.valueOf(10L * number + List.of(0, 0, 5, 1).get(random.nextInt(4)), 1);
+        BigDecimal decimal =
+                BigDecimal.valueOf(10L * number + List.of(0, 0, 5, 1).get(random.nextInt(4)), 1);
         if (random.nextInt(40) == 0) {
             return pick(List.of(
-                    new Value("NULL::int", null), integer(-1), integer(40_000), new Value("3000000000", 3_000_000_000L)));
+                    new Value("NULL::int", null),
+                    integer(-1),
+                    integer(40_000),
+                    new Value("3000000000", 3_000_000_000L)));
         }
         if (type == 0 || (type > 3 && column.equals("f"))) {
             return new Value(decimal + "::float8", decimal.doubleValue());

@@ -1,17 +1,17 @@
 package org.tarndb.conformance;
 
-import org.tarndb.conformance.Query.Value;
-import org.tarndb.conformance.Query.Slot;
-import java.util.function.Supplier;
-import java.time.LocalDate;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tarndb.conformance.Query.Slot;
+import org.tarndb.conformance.Query.Value;
 
 /**
  * Generates random tables, and well-typed queries whose results do not depend on the plan.
@@ -30,10 +30,16 @@ class QueryGenerator {
 
     private static final Map<String, List<?>> CONSTANTS = Map.of(
             "i", List.of(0, 1, 2, 3, -1, 7),
-            "n", Stream.of("0.0", "1.0", "1.50", "2.5", "-0.25", "3.00").map(BigDecimal::new).toList(),
+            "n",
+                    Stream.of("0.0", "1.0", "1.50", "2.5", "-0.25", "3.00")
+                            .map(BigDecimal::new)
+                            .toList(),
             "s", List.of("", "a", "ab", "B", "a b "),
             "b", List.of(true, false),
-            "d", Stream.of("2024-01-31", "2024-02-29", "1999-12-31").map(LocalDate::parse).toList());
+            "d",
+                    Stream.of("2024-01-31", "2024-02-29", "1999-12-31")
+                            .map(LocalDate::parse)
+                            .toList());
 
     private static final Map<String, List<String>> OPERATIONS = Map.of(
             "i",

@@ -39,7 +39,8 @@ class RandomQueryTest {
     private static final int FILTERS = 10;
 
     private static final Path OUTPUT = Path.of("target", "random-queries");
-    private static final Pattern OPERATOR = Pattern.compile("^ *\\w+( [A-Z_]{4,}\\b)?|\\b(backward|skip\\w*|on error)\\b");
+    private static final Pattern OPERATOR =
+            Pattern.compile("^ *\\w+( [A-Z_]{4,}\\b)?|\\b(backward|skip\\w*|on error)\\b");
     private static final Map<String, Integer> COUNTS = new TreeMap<>();
 
     private final List<String> failures = new ArrayList<>();
@@ -74,7 +75,8 @@ class RandomQueryTest {
         if (!failures.isEmpty()) {
             Path file = Files.write(Files.createDirectories(OUTPUT).resolve(seed + ".sql"), script);
             failures.sort(Comparator.comparingInt(String::length));
-            throw new AssertionError("seed " + seed + ": " + failures.size() + " failures in " + file + "\n" + failures.get(0));
+            throw new AssertionError(
+                    "seed " + seed + ": " + failures.size() + " failures in " + file + "\n" + failures.get(0));
         }
     }
 
@@ -112,7 +114,8 @@ class RandomQueryTest {
                 }
             }
             count("(statements)");
-            if (generator instanceof IndexedQueryGenerator indexed && compared > QUERIES / 3 + writes * QUERIES_PER_WRITE) {
+            if (generator instanceof IndexedQueryGenerator indexed
+                    && compared > QUERIES / 3 + writes * QUERIES_PER_WRITE) {
                 if (writes == 0 || writes == 5) {
                     databases.setAutoCommit(writes > 0);
                     script.add(writes == 0 ? "BEGIN;" : "COMMIT;");
@@ -138,7 +141,8 @@ class RandomQueryTest {
         if (compare(sql, expected, databases.onTarn(sql), query.ordered()) && !values.isEmpty()) {
             List<Value> arguments = query.arguments(values);
             compare(
-                    query.withParameters() + " /* " + arguments.stream().map(Value::literal).toList() + " */",
+                    query.withParameters() + " /* "
+                            + arguments.stream().map(Value::literal).toList() + " */",
                     expected,
                     databases.onTarn(query.withParameters(), arguments),
                     query.ordered());
@@ -184,7 +188,8 @@ class RandomQueryTest {
         boolean same = expected.hasSameRows(actual, ordered);
         if (!same) {
             count("(differences)");
-            String failure = sql + ";\n-- expected: " + expected + "\n-- actual: " + actual.toString().replace('\n', ' ');
+            String failure = sql + ";\n-- expected: " + expected + "\n-- actual: "
+                    + actual.toString().replace('\n', ' ');
             failures.add(failure);
             script.add(failure);
         }

@@ -87,7 +87,9 @@ final class Patterns {
         Map<String, Prepared> all = new LinkedHashMap<>();
         for (Map.Entry<String, List<String>> pattern : patterns.entrySet()) {
             for (Map.Entry<String, Patterns> size : sizes.entrySet()) {
-                all.put(pattern.getKey() + size.getKey(), size.getValue().new Prepared(pattern.getKey(), pattern.getValue()));
+                all.put(
+                        pattern.getKey() + size.getKey(),
+                        size.getValue().new Prepared(pattern.getKey(), pattern.getValue()));
             }
         }
         for (int round = 0; round < ROUNDS; round++) {
