@@ -587,7 +587,8 @@ public final class Transaction {
             Catalog checked = context.pipeline.tipFor(state).catalog();
             Set<Long> late = known == null
                     ? Set.of()
-                    : ConcurrentRegistrations.between(known, checked, state.changes().writeSet());
+                    : ConcurrentRegistrations.between(
+                            known, checked, state.changes().writeSet());
             if (!late.isEmpty()) {
                 commitTimeWriter().checkLateConstraints(late);
             }

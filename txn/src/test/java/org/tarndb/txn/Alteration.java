@@ -1,6 +1,5 @@
 package org.tarndb.txn;
 
-import org.tarndb.storage.error.Cancellation;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
@@ -78,23 +78,19 @@ enum Alteration {
 
     /** Creates {@link #PARENT} with the keys below a limit. */
     static void createParent(TestDatabase db, int keys) {
-            db.run("load", () -> {
-                Transaction transaction = db.begin();
-                transaction.execute("CREATE", Cancellation.never(), scope -> {
-                    TableDef parent = scope.schema()
-                            .createTable(new TableSpec(
-                                    PARENT,
-                                    List.of(column("K", false)),
-                                    List.of(0),
-                                    "P_PKEY",
-                                    List.of()));
-                    for (long key = 0; key < keys; key++) {
-                        scope.rows().insert(parent, parent.layout().encode(new Object[] {key}));
-                    }
-                    return 0;
-                });
-                transaction.commit();
+        db.run("load", () -> {
+            Transaction transaction = db.begin();
+            transaction.execute("CREATE", Cancellation.never(), scope -> {
+                TableDef parent = scope.schema()
+                        .createTable(
+                                new TableSpec(PARENT, List.of(column("K", false)), List.of(0), "P_PKEY", List.of()));
+                for (long key = 0; key < keys; key++) {
+                    scope.rows().insert(parent, parent.layout().encode(new Object[] {key}));
+                }
+                return 0;
             });
+            transaction.commit();
+        });
     }
 
     void apply(SchemaEditor schema) {

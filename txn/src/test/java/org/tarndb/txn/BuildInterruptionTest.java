@@ -78,11 +78,7 @@ class BuildInterruptionTest {
     private TestDatabase open(boolean held) {
 
         return TestDatabase.onFiles(
-                1,
-                files,
-                DatabaseOptions.defaults(),
-                JobOptions.DEFAULT,
-                name -> held && name.startsWith("tarn-job"));
+                1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> held && name.startsWith("tarn-job"));
     }
 
     static Stream<Arguments> cases() {

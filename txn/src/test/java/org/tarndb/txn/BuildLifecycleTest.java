@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.txn.job.ManualBuild.Outcome.PREPARED;
 
-import org.tarndb.txn.job.JobPauses;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -25,6 +24,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.ManualBuild;
 

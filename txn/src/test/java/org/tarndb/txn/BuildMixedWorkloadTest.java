@@ -3,7 +3,6 @@ package org.tarndb.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.txn.job.JobPauses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +55,7 @@ import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.snapshot.RetentionPolicy;

@@ -348,7 +348,9 @@ class ClusterBuildTest {
             target.update(transaction, 3, 4L);
             target.delete(transaction, 4);
         });
-        assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, delete.call().failure(TarnException.class).code());
+        assertEquals(
+                ErrorCode.FOREIGN_KEY_VIOLATION,
+                delete.call().failure(TarnException.class).code());
         finish(false);
         for (Node node : cluster.nodes) {
             assertEquals(

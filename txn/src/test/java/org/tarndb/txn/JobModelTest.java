@@ -9,7 +9,6 @@ import static org.tarndb.txn.Alteration.B;
 import static org.tarndb.txn.Alteration.C;
 import static org.tarndb.txn.Alteration.ID;
 
-import org.tarndb.txn.job.JobPauses;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -39,10 +38,10 @@ import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
-import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.statement.RowCheck;
@@ -143,7 +142,9 @@ class JobModelTest {
             this.options = JobOptions.DEFAULT.withStepRows(rowsPerWriter / 4 * (2 + random.nextInt(6)));
             // A rate limit lets writers commit in the middle of a step.
             // With little memory, the indexes take turns in a shared scan.
-            this.settings = JobSettings.DEFAULT.withMaxRowsPerSecond(random.nextBoolean() ? 0 : 5L * rowsPerWriter).withMemoryBytes(seed % 4 == 0 ? 1 << 20 : 0);
+            this.settings = JobSettings.DEFAULT
+                    .withMaxRowsPerSecond(random.nextBoolean() ? 0 : 5L * rowsPerWriter)
+                    .withMemoryBytes(seed % 4 == 0 ? 1 << 20 : 0);
             this.ending = random.nextBoolean() ? Ending.ONLINE : pick(List.of(Ending.values()));
             Set<Alteration> picked = new TreeSet<>();
             for (int i = random.nextInt(3); i >= 0; i--) {

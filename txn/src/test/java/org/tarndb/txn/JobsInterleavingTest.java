@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.storage.testkit.Interleavings.explore;
 import static org.tarndb.storage.testkit.Interleavings.inParallel;
 
-import org.tarndb.txn.job.JobPauses;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +26,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobPauses;
 
 /** Explores thread interleavings of starting, pausing and canceling builds while a writer commits. */
 @Tag(Interleavings.TAG)

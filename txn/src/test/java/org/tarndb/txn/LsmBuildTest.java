@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.txn.job.JobPauses;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -32,6 +31,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.JobWait;

@@ -2,7 +2,6 @@ package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.txn.job.JobPauses;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +13,7 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.ManualBuild;
 

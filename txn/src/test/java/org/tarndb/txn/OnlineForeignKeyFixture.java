@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.txn.job.JobPauses;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -24,6 +23,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobPhase;
 
 /** A fixture that adds a foreign key online. The build thread runs only when the test allows it. */

@@ -6,11 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
 
-import org.tarndb.txn.job.ManualBuild;
-import java.util.function.Consumer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,6 +34,7 @@ import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.ManualBuild;
 
 /**
  * Tests adding a foreign key online: validation of existing rows, transactions that write before the key is enforced

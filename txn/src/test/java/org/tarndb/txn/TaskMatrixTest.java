@@ -9,7 +9,6 @@ import static org.tarndb.txn.Alteration.B;
 import static org.tarndb.txn.Alteration.C;
 import static org.tarndb.txn.Alteration.ID;
 
-import org.tarndb.storage.catalog.SearchPath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -33,8 +33,6 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
@@ -209,7 +207,8 @@ class TaskMatrixTest {
                 initial.put(id, Arrays.asList(id, 10 * id, change == Change.REPAIR && id == 3 ? task.bad : id, id));
             }
             db.insert(initial.values().stream().map(List::toArray).toList());
-            db.journal.onAppend(csn -> writerCsn = Thread.currentThread().getName().equals("writer") ? csn : writerCsn);
+            db.journal.onAppend(
+                    csn -> writerCsn = Thread.currentThread().getName().equals("writer") ? csn : writerCsn);
             writer = db.scheduler.actor("writer");
             transaction = begin();
         }
@@ -255,10 +254,11 @@ class TaskMatrixTest {
         private void migrate() {
             Transaction ddl = begin();
             try {
-                job = ddl.startJob("ALTER", Cancellation.never(), JobSettings.DEFAULT.withMaxRowsPerSecond(1), scope -> {
-                    task.alterations.forEach(alteration -> alteration.apply(scope.schema()));
-                    return 0;
-                });
+                job = ddl.startJob(
+                        "ALTER", Cancellation.never(), JobSettings.DEFAULT.withMaxRowsPerSecond(1), scope -> {
+                            task.alterations.forEach(alteration -> alteration.apply(scope.schema()));
+                            return 0;
+                        });
             } catch (TarnException e) {
                 assertTrue(isRollback(e), e::toString);
             } finally {
@@ -306,7 +306,11 @@ class TaskMatrixTest {
             if (change == Change.DELETE_PARENT) {
                 TableDef parent = Objects.requireNonNull(scope.view().catalog().table(Alteration.PARENT));
                 byte[] key = parent.keyCodec().encode(3L);
-                TestRows.delete(scope.rows(), parent, key, Objects.requireNonNull(scope.view().table(parent).get(key)));
+                TestRows.delete(
+                        scope.rows(),
+                        parent,
+                        key,
+                        Objects.requireNonNull(scope.view().table(parent).get(key)));
                 return 0;
             }
             for (long id = 1; id <= ROWS + 1; id++) {

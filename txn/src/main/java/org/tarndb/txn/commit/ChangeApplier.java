@@ -168,7 +168,8 @@ public final class ChangeApplier {
             if (table.index(index.id()) != null || (!table.rows().isEmpty() && isDroppedLater(index))) {
                 return changed; // A job has built the index, or it is never used.
             }
-            boolean startsBuild = !index.isActive() || (create.background() && !table.rows().isEmpty());
+            boolean startsBuild =
+                    !index.isActive() || (create.background() && !table.rows().isEmpty());
             return changed.withTable(
                     index.tableId(),
                     table.withIndex(startsBuild ? IndexVersion.startBuild(index.id()) : build(catalog, index, table)));

@@ -276,7 +276,8 @@ final class ChangesPreparation implements Preparation {
         Catalog checked = checkedCatalog;
         if (checked != null
                 && checked != tip.catalog()
-                && !ConcurrentRegistrations.between(checked, tip.catalog(), allRows).isEmpty()) {
+                && !ConcurrentRegistrations.between(checked, tip.catalog(), allRows)
+                        .isEmpty()) {
             throw new ConcurrentRegistrations.MissedException();
         }
     }

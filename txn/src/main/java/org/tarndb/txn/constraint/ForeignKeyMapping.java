@@ -139,10 +139,7 @@ final class ForeignKeyMapping {
         }
         prefixes.add(supportingCodec.encodePrefix(prefix, prefix.length));
         return new RowLookup(
-                referencing,
-                supportingIndex,
-                prefixes,
-                row -> Arrays.equals(existingReference(row), referencedKey));
+                referencing, supportingIndex, prefixes, row -> Arrays.equals(existingReference(row), referencedKey));
     }
 
     /** Returns the prefix of the keys that have the given leading values, and then a text followed by a space. */

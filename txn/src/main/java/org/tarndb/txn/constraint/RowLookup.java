@@ -1,18 +1,18 @@
 package org.tarndb.txn.constraint;
 
-import org.tarndb.storage.version.BuildCursor;
-import org.tarndb.storage.catalog.IndexDef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -127,7 +127,8 @@ record RowLookup(
         if (stopped || filter == null || (entries != null && entries.isComplete())) {
             return;
         }
-        KeyRange unindexed = new KeyRange(entries == null ? null : entries.cursor().key(), false, null, true);
+        KeyRange unindexed =
+                new KeyRange(entries == null ? null : entries.cursor().key(), false, null, true);
         for (Cursor<byte[]> rows = data.rows().uncachedCursor(unindexed); rows.next(); ) {
             cancellationCheck.run();
             byte[] row = rows.value();

@@ -1,17 +1,17 @@
 package org.tarndb.txn.constraint;
 
-import org.tarndb.storage.catalog.IndexState;
-import org.tarndb.storage.catalog.IndexShape;
-import org.tarndb.storage.catalog.ForeignKeyState;
-import java.util.SortedMap;
-import org.tarndb.txn.ddl.CatalogChange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.IndexSpec;
 
 /**
@@ -49,7 +49,8 @@ public final class SupportingIndex {
                     new CatalogChange.AddForeignKey(table.id(), registered.withSupportingIndex(existing.getAsLong())));
         }
         IndexShape shape = spec(key.name(), key.columns()).shape();
-        IndexDef index = new IndexDef(key.supportingIndexId(), key.name(), table.id(), shape, true, IndexState.BUILDING);
+        IndexDef index =
+                new IndexDef(key.supportingIndexId(), key.name(), table.id(), shape, true, IndexState.BUILDING);
         return List.of(
                 new CatalogChange.CreateIndex(index.withOptions(options)),
                 new CatalogChange.AddForeignKey(table.id(), registered));

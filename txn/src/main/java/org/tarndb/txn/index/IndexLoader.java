@@ -1,8 +1,8 @@
 package org.tarndb.txn.index;
 
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -158,7 +158,9 @@ public final class IndexLoader implements AutoCloseable {
             long sortBytes,
             RowGate gate,
             Runnable cancellationCheck) {
-        long share = sortBytes / Math.max(1, indexes.stream().filter(index -> !index.isSorted()).count());
+        long share = sortBytes
+                / Math.max(
+                        1, indexes.stream().filter(index -> !index.isSorted()).count());
         Scan scan = new Scan();
         try {
             for (IndexEntries index : indexes) {

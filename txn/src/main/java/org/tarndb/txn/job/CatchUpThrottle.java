@@ -1,12 +1,12 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.storage.env.Signal;
-import org.tarndb.txn.commit.WriteDelay;
-import org.jspecify.annotations.Nullable;
 import java.util.function.Consumer;
 import java.util.function.DoubleToLongFunction;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.WriteDelay;
 import org.tarndb.txn.index.RowGate;
 
 /**
@@ -83,7 +83,12 @@ final class CatchUpThrottle implements StepTree.Listener {
     private long idleAtLastSkip;
 
     CatchUpThrottle(
-            CommitPipeline pipeline, long tableId, Clock clock, JobProgress progress, long sliceNanos, DoubleToLongFunction check) {
+            CommitPipeline pipeline,
+            long tableId,
+            Clock clock,
+            JobProgress progress,
+            long sliceNanos,
+            DoubleToLongFunction check) {
         this.pipeline = pipeline;
         this.tableId = tableId;
         this.clock = clock;

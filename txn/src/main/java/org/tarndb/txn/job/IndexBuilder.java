@@ -2,13 +2,12 @@ package org.tarndb.txn.job;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
-import java.util.Objects;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -71,7 +70,8 @@ final class IndexBuilder {
         this.progress = progress;
         this.options = options;
         this.sortSpace = sortSpace;
-        this.throttle = new CatchUpThrottle(pipeline, indexes.get(0).tableId(), clock, progress, options.sliceNanos(), pacer::check);
+        this.throttle = new CatchUpThrottle(
+                pipeline, indexes.get(0).tableId(), clock, progress, options.sliceNanos(), pacer::check);
         this.clock = clock;
         this.pacer = pacer;
 
@@ -154,7 +154,8 @@ final class IndexBuilder {
             }
             pacer.endScan(scan.rowsRead());
             for (int i = 0; i < states.size() && (i == 0 || outcome instanceof StepOutcome.Prepared); i++) {
-                outcome = load(states.get(i), scan.loaders().get(i), end == BuildCursor.END ? limit : end, scanStartNanos);
+                outcome = load(
+                        states.get(i), scan.loaders().get(i), end == BuildCursor.END ? limit : end, scanStartNanos);
             }
             return outcome;
         }
@@ -189,7 +190,8 @@ final class IndexBuilder {
 
     /** Counts a restart if a rollback has moved the cursor back. */
     private void detectRestart(BuildState state) {
-        BuildCursor expected = expectedCursors.put(state.index().indexId(), state.index().cursor());
+        BuildCursor expected =
+                expectedCursors.put(state.index().indexId(), state.index().cursor());
         if (expected != null && expected != state.index().cursor()) {
             progress.recordRestart();
         }

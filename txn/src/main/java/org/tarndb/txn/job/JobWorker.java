@@ -1,10 +1,10 @@
 package org.tarndb.txn.job;
 
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -80,8 +80,7 @@ final class JobWorker implements Runnable {
     private TarnException asJobError(Throwable cause) {
         return cause instanceof TarnException known
                 ? known
-                : new TarnException(
-                        ErrorCode.INTERNAL_ERROR, "job for " + job.describe() + " failed: " + cause, cause);
+                : new TarnException(ErrorCode.INTERNAL_ERROR, "job for " + job.describe() + " failed: " + cause, cause);
     }
 
     /** Runs the job to its end. Returns false after an error that does not entitle this node to end the job. */
@@ -132,16 +131,21 @@ final class JobWorker implements Runnable {
     }
 
     private int scansAfterFill() {
-        return scanGroups(job.indexesIn(pipeline.confirmed())).size() + job.target().foreignKeyIds().size();
+        return scanGroups(job.indexesIn(pipeline.confirmed())).size()
+                + job.target().foreignKeyIds().size();
     }
 
     /** Groups the indexes that share a scan. The rekeyed tasks rely on the activation of the earlier ones. */
     private List<List<IndexDef>> scanGroups(List<IndexDef> indexes) {
         Set<Long> rekeyed = job.target() instanceof JobTarget.Alteration change
-                ? change.job().tasks().stream().filter(JobDef.Task::rekeyed).map(task -> task.index().id()).collect(Collectors.toSet())
+                ? change.job().tasks().stream()
+                        .filter(JobDef.Task::rekeyed)
+                        .map(task -> task.index().id())
+                        .collect(Collectors.toSet())
                 : Set.of();
         return List.copyOf(indexes.stream()
-                .collect(Collectors.groupingBy(index -> rekeyed.contains(index.id()), TreeMap::new, Collectors.toList()))
+                .collect(
+                        Collectors.groupingBy(index -> rekeyed.contains(index.id()), TreeMap::new, Collectors.toList()))
                 .values());
     }
 
@@ -212,10 +216,7 @@ final class JobWorker implements Runnable {
 
     private void validate(long keyId) {
         ForeignKeyValidator validator = new ForeignKeyValidator(
-                pipeline,
-                context.sorts().stores(),
-                new ForeignKeyValidator.Target(job.tableId(), keyId),
-                job.pacer());
+                pipeline, context.sorts().stores(), new ForeignKeyValidator.Target(job.tableId(), keyId), job.pacer());
         try {
             while (!validate(validator)) {
                 stop.throwIfCancelled();
@@ -367,7 +368,8 @@ final class JobWorker implements Runnable {
                 .limitScan(context.sorts().stores().space(before.table()).isOnDisk() ? SAVE_NANOS : MEMORY_SAVE_NANOS);
         StepOutcome outcome = builder.step(hints.sortBytes());
         if (outcome instanceof StepOutcome.Prepared prepared
-                && !builder.indexes().stream().allMatch(index -> isCompleteIn(prepared.commit().version(), index))) {
+                && !builder.indexes().stream()
+                        .allMatch(index -> isCompleteIn(prepared.commit().version(), index))) {
             await(JobWait.Reason.CHECKPOINT, prepared.commit(), stop);
             checkpointer.requestCheckpoint();
         }

@@ -1,6 +1,5 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.storage.version.DatabaseVersion;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,7 +14,6 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
@@ -30,6 +28,7 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -110,9 +109,7 @@ public final class Jobs implements AutoCloseable {
             if (!closed && registrations == 0) {
                 resumeUnfinished(false);
             }
-            jobs.values().stream()
-                    .filter(job -> !job.isEnded())
-                    .forEach(job -> job.follow(pipeline.confirmed()));
+            jobs.values().stream().filter(job -> !job.isEnded()).forEach(job -> job.follow(pipeline.confirmed()));
             return !closed;
         } finally {
             lock.unlock();
@@ -404,9 +401,7 @@ public final class Jobs implements AutoCloseable {
                 }));
             } catch (RuntimeException | Error e) {
                 worker.end(new TarnException(
-                        ErrorCode.OUT_OF_MEMORY,
-                        "could not start the job for " + job.describe() + ": " + e,
-                        e));
+                        ErrorCode.OUT_OF_MEMORY, "could not start the job for " + job.describe() + ": " + e, e));
             }
         } finally {
             lock.unlock();
@@ -419,10 +414,8 @@ public final class Jobs implements AutoCloseable {
 
     @GuardedBy("lock")
     private void trimHistory() {
-        List<Long> ended = jobs.values().stream()
-                .filter(Job::isEnded)
-                .map(job -> job.id())
-                .toList();
+        List<Long> ended =
+                jobs.values().stream().filter(Job::isEnded).map(job -> job.id()).toList();
         for (int i = 0; i < ended.size() - HISTORY_SIZE; i++) {
             jobs.remove(ended.get(i));
         }

@@ -1,6 +1,5 @@
 package org.tarndb.txn.recovery;
 
-import org.tarndb.txn.view.WriteSet;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +13,7 @@ import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.JournalEntry;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionId;
+import org.tarndb.txn.view.WriteSet;
 
 /** The execution of journal records, by recovery and by followers. */
 public final class Replay {
@@ -51,7 +51,10 @@ public final class Replay {
             DatabaseVersion changed = follower
                     ? ChangeApplier.replay(version, commit.changes(), sorts)
                     : recover(version, commit.changes());
-            return new Commit(changed.withCommit(csn, CommitRecord.commitMicros(record)), commit.id(), commit.changes().writeSet());
+            return new Commit(
+                    changed.withCommit(csn, CommitRecord.commitMicros(record)),
+                    commit.id(),
+                    commit.changes().writeSet());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && error.code().sqlState().startsWith("22")) {
                 throw expressionError(csn, error);

@@ -1,8 +1,6 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.txn.ddl.JobConflicts;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +25,7 @@ import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.lock.LockKey;
@@ -118,7 +117,8 @@ public final class ConstraintEditor {
             referenced = ReferencedKey.find(statement.catalog(), table, spec);
         }
         long supportingIndex = supportingIndex(table, spec.name(), referenced.columns(), state);
-        ForeignKeyDef key = referenced.define(schema.nextId(), spec, supportingIndex).withState(state);
+        ForeignKeyDef key =
+                referenced.define(schema.nextId(), spec, supportingIndex).withState(state);
         if (key.isValidated()) {
             schema.defers(table, DdlPlan.Work.Kind.FOREIGN_KEY, key.name());
         }
@@ -230,7 +230,9 @@ public final class ConstraintEditor {
         return SupportingIndex.find(table, columns)
                 .orElseGet(() -> state == ForeignKeyState.NOT_VALID
                         ? createBackgroundIndex(table, name, columns)
-                        : schema.indexes().createIndex(table, SupportingIndex.spec(name, columns)).id());
+                        : schema.indexes()
+                                .createIndex(table, SupportingIndex.spec(name, columns))
+                                .id());
     }
 
     /** Creates a supporting index that is built after the commit. Until then, its foreign key scans the table. */

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -17,7 +16,6 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
@@ -228,9 +226,7 @@ final class JobPlanner {
 
     private boolean hasNewKeys(IndexDef index) {
         IndexEntries entries = target.entries(index);
-        return (committed.index(index.id()) == null
-                        && !stores.containsKey(index.id())
-                        && !isBuiltAfterCommit(index))
+        return (committed.index(index.id()) == null && !stores.containsKey(index.id()) && !isBuiltAfterCommit(index))
                 || IntStream.range(0, target.columns().size())
                         .anyMatch(ordinal -> isRewritten(target.columnNumber(ordinal)) && entries.usesColumn(ordinal));
     }

@@ -369,8 +369,7 @@ public final class SchemaEditor {
             statement.requireUnaltered(table);
             for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
                 if (tables.stream()
-                                .noneMatch(listed ->
-                                        listed.id() == reference.table().id())) {
+                        .noneMatch(listed -> listed.id() == reference.table().id())) {
                     throw referencedError(table, reference);
                 }
             }

@@ -1,7 +1,5 @@
 package org.tarndb.txn.statement;
 
-import org.tarndb.txn.view.WriteSet;
-import org.tarndb.txn.commit.WriteDelay;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,6 +21,7 @@ import org.tarndb.storage.version.NamedStore;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.WriteDelay;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
@@ -33,6 +32,7 @@ import org.tarndb.txn.recovery.MaintenanceScheduler;
 import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
+import org.tarndb.txn.view.WriteSet;
 
 /** The services and ID generators that all transactions of a database share. Thread-safe. */
 public final class TransactionContext {

@@ -191,7 +191,11 @@ public final class TransactionState extends ActiveTransaction {
 
     public VersionReadView viewOf(DatabaseVersion version) {
         return new VersionReadView(
-                version, viewCatalog(version.catalog(), version.usableCatalog()), changes.writeSet(), writeSetIndexes, reads);
+                version,
+                viewCatalog(version.catalog(), version.usableCatalog()),
+                changes.writeSet(),
+                writeSetIndexes,
+                reads);
     }
 
     /** Returns a writing statement's view, which rejects stale tables so that a backfill or copy misses no row. */

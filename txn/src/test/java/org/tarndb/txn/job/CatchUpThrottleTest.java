@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.txn.commit.WriteDelay;
-import org.tarndb.txn.view.WriteSet;
-import java.util.List;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.WriteDelay;
+import org.tarndb.txn.view.WriteSet;
 
 /** Tests latch throttling against simulated writers, using virtual time. */
 class CatchUpThrottleTest {
@@ -143,7 +143,9 @@ class CatchUpThrottleTest {
             written.put(new byte[] {(byte) (i >> 8), (byte) i}, new byte[rowBytes]);
         }
         WriteSet writeSet = written.build();
-        return pipeline.writeDelays().stream().mapToLong(delay -> delay.nanosFor(writeSet)).sum();
+        return pipeline.writeDelays().stream()
+                .mapToLong(delay -> delay.nanosFor(writeSet))
+                .sum();
     }
 
     @Test

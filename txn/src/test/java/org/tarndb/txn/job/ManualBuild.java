@@ -86,7 +86,8 @@ public final class ManualBuild {
 
     private IndexBuilder builder(IndexDef index, Runnable onCheck) {
         JobProgress progress = new JobProgress();
-        return new IndexBuilder(pipeline, List.of(index), progress, options, space, scheduler, pacer(progress, onCheck));
+        return new IndexBuilder(
+                pipeline, List.of(index), progress, options, space, scheduler, pacer(progress, onCheck));
     }
 
     private JobPacer pacer(JobProgress progress, Runnable onCheck) {

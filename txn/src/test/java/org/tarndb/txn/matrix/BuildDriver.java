@@ -3,7 +3,6 @@ package org.tarndb.txn.matrix;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.txn.job.JobPauses;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +11,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.ManualBuild;
 import org.tarndb.txn.job.ManualBuild.Outcome;

@@ -3,7 +3,6 @@ package org.tarndb.txn.matrix;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.txn.job.JobPauses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -35,6 +34,7 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.ManualBuild;
 
