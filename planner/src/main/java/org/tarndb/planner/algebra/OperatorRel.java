@@ -1,5 +1,8 @@
 package org.tarndb.planner.algebra;
 
+import org.tarndb.planner.exec.sort.SortKey;
+import org.jspecify.annotations.Nullable;
+import org.apache.calcite.util.ImmutableBitSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -16,14 +19,20 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A relational node with exactly one implementation, such as a window, a row lock or a recursive union. No rule moves
- * anything across it, and it keeps all columns of its inputs.
+ * A relational node with exactly one implementation, such as a window, a row lock or a recursive union. By default no rule
+ * moves anything across it, and it keeps all columns of its inputs. The {@code with} methods relax this.
  */
 public final class OperatorRel extends AbstractRelNode {
     private final List<RelNode> inputs;
     private final List<Expr> expressions;
     private final boolean streaming;
     private final Function<List<Plan>, Plan> implementation;
+
+    // These fields are assigned only in a new copy.
+    private ImmutableBitSet partition = ImmutableBitSet.of();
+    private @Nullable ImmutableBitSet readColumns;
+    private @Nullable List<SortKey> numbering;
+    private boolean repeatable = true;
 
     /**
      * Creates a node.
@@ -74,6 +83,57 @@ public final class OperatorRel extends AbstractRelNode {
                 inputs -> operator.apply(inputs.get(0)));
     }
 
+    /**
+     * Returns a copy that lets conditions on some columns move below it. The columns must have the same indexes in the
+     * input, and rows that differ in them must not affect each other's results.
+     */
+    public OperatorRel withPartition(ImmutableBitSet columns) {
+        OperatorRel copy = copy(getTraitSet(), inputs);
+        copy.partition = columns;
+        return copy;
+    }
+
+    /**
+     * Returns a copy that reads only some input columns, and passes the others on at the same indexes. If the operator
+     * appends columns, it must do nothing else.
+     */
+    public OperatorRel withReadColumns(ImmutableBitSet columns) {
+        OperatorRel copy = copy(getTraitSet(), inputs);
+        copy.readColumns = columns;
+        return copy;
+    }
+
+    /** Returns a copy whose appended columns are known to number the rows of each partition in the given order. */
+    public OperatorRel withNumbering(@Nullable List<SortKey> order) {
+        OperatorRel copy = copy(getTraitSet(), inputs);
+        copy.numbering = order;
+        return copy;
+    }
+
+    /** Returns a copy that locks rows, or whose rows depend on more than its inputs and expressions. */
+    public OperatorRel withoutRepeats() {
+        OperatorRel copy = copy(getTraitSet(), inputs);
+        copy.repeatable = false;
+        return copy;
+    }
+
+    public ImmutableBitSet partition() {
+        return partition;
+    }
+
+    /** Returns the input columns that the operator reads, or null if it needs all. */
+    public @Nullable ImmutableBitSet readColumns() {
+        return readColumns;
+    }
+
+    public @Nullable List<SortKey> numbering() {
+        return numbering;
+    }
+
+    public boolean isRepeatable() {
+        return repeatable;
+    }
+
     public List<Expr> expressions() {
         return expressions;
     }
@@ -98,8 +158,13 @@ public final class OperatorRel extends AbstractRelNode {
     }
 
     @Override
-    public RelNode copy(RelTraitSet traits, List<RelNode> newInputs) {
-        return new OperatorRel(getCluster(), newInputs, getRowType(), expressions, streaming, implementation);
+    public OperatorRel copy(RelTraitSet traits, List<RelNode> newInputs) {
+        OperatorRel copy = new OperatorRel(getCluster(), newInputs, getRowType(), expressions, streaming, implementation);
+        copy.partition = partition;
+        copy.readColumns = readColumns;
+        copy.numbering = numbering;
+        copy.repeatable = repeatable;
+        return copy;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec;
 
+import java.util.function.IntFunction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,7 +44,7 @@ public final class ExecutionContext implements PooledContext {
 
     /** Mutable state shared by all operators of the execution, including those that read an earlier version. */
     private static final class Bindings {
-        private @Nullable Map<Integer, @Nullable Object[]> correlations;
+        private @Nullable Map<Integer, IntFunction<@Nullable Object>> correlations;
         private @Nullable Map<Integer, RowSpool> workTables;
         private long rowGoal = Long.MAX_VALUE;
         private boolean orderSensitive;
@@ -211,15 +212,15 @@ public final class ExecutionContext implements PooledContext {
 
     @Override
     public @Nullable Object correlation(int correlationId, int index) {
-        @Nullable Object[] row = bindings.correlations == null ? null : bindings.correlations.get(correlationId);
+        IntFunction<@Nullable Object> row = bindings.correlations == null ? null : bindings.correlations.get(correlationId);
         if (row == null) {
             throw TarnException.internal("correlation variable " + correlationId + " is not bound");
         }
-        return row[index];
+        return row.apply(index);
     }
 
     /** Binds a correlation variable to a row, replacing any previous binding. */
-    public void bind(int correlationId, @Nullable Object[] row) {
+    public void bind(int correlationId, IntFunction<@Nullable Object> row) {
         if (bindings.correlations == null) {
             bindings.correlations = new HashMap<>();
         }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -33,19 +35,23 @@ import org.tarndb.planner.optimizer.rewrite.Decorrelator;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 
 /**
- * The planner for joins. It compares hash joins and index nested loop joins in both directions, and considers a plain
+ * The planner for joins. It compares hash joins and lookup (index nested loop) joins in both directions, and considers a plain
  * nested loop if there is no equality. A correlated join is compared with its decorrelated equivalent.
  */
 final class JoinPlanner {
+    /** The cost below which a plan is not worth improving by a lookup into a join, a view or a subquery. */
+    private static final double MIN_NESTED_LOOKUP_COST = 500;
+
     private final PhysicalPlanner planner;
-    /** The correlation variable for the index nested loop candidates of each join. */
-    private final Map<Join, Integer> variables = new IdentityHashMap<>();
+    private final LookupPlanner lookups;
+
     /** The decorrelated joins that must be a {@link GroupJoin}. */
     private final IdentityHashMap<RelNode, Fallback> fallbacks = new IdentityHashMap<>();
 
     private record Fallback(RelNode perRow, int variable) {}
 
-    JoinPlanner(PhysicalPlanner planner) {
+    JoinPlanner(PhysicalPlanner planner, LookupPlanner lookups) {
+        this.lookups = lookups;
         this.planner = planner;
     }
 
@@ -57,6 +63,11 @@ final class JoinPlanner {
 
         int rightFields() {
             return Rels.width(join.getRight());
+        }
+
+        /** Returns the expected fraction of a plan's rows that the parent reads. A sort reads all. */
+        double fractionRead(Candidate plan) {
+            return plan.ordered() ? fractionRead() : 1;
         }
 
         /** Returns the fraction of the result that the parent is expected to read. */
@@ -83,16 +94,23 @@ final class JoinPlanner {
                 candidates.add(hash(request, true, swapped));
             }
         }
-        if (supportsCorrelation(kind)) {
+        if (supportsCorrelation(kind) || (kind == JoinKind.NULL_AWARE_ANTI && !hasRowKey(request))) {
             addLookup(request, false, kind, candidates);
         }
         if (swapped != null && supportsCorrelation(swapped)) {
             addLookup(request, true, swapped, candidates);
         }
-        if (kind == JoinKind.SEMI && isSearchable(join.getLeft()) && request.condition.hasOnlyExactKeys(join)) {
+        if (kind == JoinKind.SEMI
+                && request.condition.hasOnlyExactKeys(join)
+                && isWorthSearching(request, true, planner.estimator().rows(join.getRight()), candidates)) {
             candidates.add(planner.plan(joinDistinct(request), required));
         }
         return cheapest(candidates, required);
+    }
+
+    /** IS NULL does not show whether a comparison of rows is NULL. */
+    private static boolean hasRowKey(Request request) {
+        return Rels.types(request.join.getLeft()).get(request.condition.keys().get(0).left()).kind() == TypeKind.ROW;
     }
 
     private Candidate groupJoin(Request request, Fallback fallback) {
@@ -157,32 +175,32 @@ final class JoinPlanner {
 
     /** Plans a hash join that builds on the right input, or on the left input if {@code swap} is true. */
     private Candidate hash(Request request, boolean swap, JoinKind kind) {
-        Candidate outer = planOuter(request, swap, preservesOrder(kind));
+        Candidate outer = planOuter(request, swap, preservesOrder(kind) ? request.required.order() : null);
         Candidate inner = planner.plan(side(request, !swap), RequiredProperties.NONE);
         List<HashJoin.Key> keys = swap ? request.condition.swappedKeys() : request.condition.keys();
         Plan plan = HashJoin.of(
                         outer.plan(), inner.plan(), kind, keys, residual(request, swap), rows(request, outer, kind))
                 .withOrder(request.required.hasOrder() && outer.ordered());
-        double probes = outer.rows() * request.fractionRead();
-        double cost = outer.cost()
+        double probes = outer.rows() * request.fractionRead(outer);
+        double cost = Cost.REOPEN + outer.cost()
                 + inner.cost()
                 + inner.rows() * Cost.HASH_INSERT
                 + probes * Cost.HASH_PROBE
-                + plan.estimatedRows() * request.fractionRead() * Cost.EVALUATE;
+                + plan.estimatedRows() * request.fractionRead(outer) * Cost.EVALUATE;
         return finish(request, swap, plan, cost, outer.ordered());
     }
 
     private Candidate nestedLoop(Request request) {
         JoinKind kind = request.condition.kind();
-        Candidate outer = planOuter(request, false, preservesOrder(kind));
+        Candidate outer = planOuter(request, false, preservesOrder(kind) ? request.required.order() : null);
         Candidate inner = planner.plan(side(request, true), RequiredProperties.NONE);
         Plan plan = NestedLoopJoin.of(
                         outer.plan(), inner.plan(), kind, residual(request, false), rows(request, outer, kind))
                 .withOrder(request.required.hasOrder() && outer.ordered());
-        double cost = outer.cost()
+        double cost = Cost.REOPEN + outer.cost()
                 + inner.cost()
                 + inner.rows()
-                + outer.rows() * request.fractionRead() * Math.max(1, inner.rows()) * Cost.PAIR;
+                + outer.rows() * request.fractionRead(outer) * Math.max(1, inner.rows()) * Cost.PAIR;
         return finish(request, false, plan, cost, outer.ordered());
     }
 
@@ -190,38 +208,40 @@ final class JoinPlanner {
         return kind.outputsRight() ? request.rows : Math.min(request.rows, Math.max(outer.rows(), 1));
     }
 
-    private static RelNode side(Request request, boolean right) {
-        return right ? request.join.getRight() : request.join.getLeft();
+    private RelNode side(Request request, boolean right) {
+        return lookups.restricted(request.join, !right);
     }
 
-    /** Plans the streamed input, passing down the required order if it involves only that input's columns. */
-    private Candidate planOuter(Request request, boolean swap, boolean preservesOrder) {
+    /**
+     * Plans the streamed input, passing down an order if it involves only that input's columns.
+     *
+     * @param order the order in terms of the join's columns, or null if the join does not preserve an order
+     */
+    private Candidate planOuter(Request request, boolean swap, @Nullable List<SortKey> order) {
         RelNode side = side(request, swap);
-        RequiredProperties required = request.fractionRead() == 1
-                ? RequiredProperties.NONE
-                : new RequiredProperties(List.of(), planner.estimator().rows(side) * request.fractionRead());
-        boolean orderLost = false;
-        if (request.required.hasOrder()) {
-            int offset = swap ? request.leftFields() : 0;
-            int count = Rels.width(side);
-            boolean canPushOrder = preservesOrder
-                    && request.required.order().stream()
-                            .allMatch(key -> key.column() >= offset && key.column() < offset + count);
-            if (canPushOrder) {
-                required = required.withOrder(request.required.order().stream()
-                        .map(key -> new SortKey(key.column() - offset, key.descending(), key.nullsFirst()))
-                        .toList());
-            } else {
-                required = RequiredProperties.NONE;
-                orderLost = true;
+        List<SortKey> sideOrder = keysOfSide(request, swap, order == null ? List.of() : order);
+        if (!request.required.hasOrder() || (order != null && sideOrder.size() == order.size())) {
+            Candidate outer = planner.plan(side, inputProperties(side, sideOrder, request.fractionRead()));
+            if (outer.ordered()) {
+                return outer;
             }
         }
-        Candidate outer = planner.plan(side, required);
-        if (!outer.ordered() && required.rows() < outer.rows()) {
-            outer = planner.plan(side, RequiredProperties.NONE);
-            orderLost = true;
-        }
-        return orderLost ? new Candidate(outer.plan(), outer.cost(), false) : outer;
+        Candidate all = planner.plan(side, RequiredProperties.NONE);
+        return new Candidate(all.plan(), all.cost(), false);
+    }
+
+    private RequiredProperties inputProperties(RelNode input, List<SortKey> order, double fractionRead) {
+        return new RequiredProperties(
+                order, fractionRead == 1 ? Double.POSITIVE_INFINITY : planner.estimator().rows(input) * fractionRead);
+    }
+
+    /** Returns the leading sort keys that belong to one input, in terms of its columns. */
+    private static List<SortKey> keysOfSide(Request request, boolean right, List<SortKey> order) {
+        int offset = right ? request.leftFields() : 0;
+        return order.stream()
+                .takeWhile(key -> (key.column() >= request.leftFields()) == right)
+                .map(key -> new SortKey(key.column() - offset, key.descending(), key.nullsFirst()))
+                .toList();
     }
 
     private static @Nullable Expr residual(Request request, boolean swap) {
@@ -250,21 +270,80 @@ final class JoinPlanner {
         return new Candidate(reordered, cost + Cost.EVALUATE, inOrder);
     }
 
-    /** Adds an index nested loop join, which searches the inner table once for each outer row. */
+    /** Adds a lookup join, which searches the inner input once for each outer row. */
     private void addLookup(Request request, boolean swap, JoinKind kind, List<Candidate> candidates) {
-        RelNode inner = side(request, !swap);
-        if (!isSearchable(inner) || request.join.getCondition().isAlwaysTrue()) {
+        if (request.join.getCondition().isAlwaysTrue()) {
             return;
         }
-        int variable = variables.computeIfAbsent(
-                request.join, join -> join.getCluster().createCorrel().getId());
-        Candidate matches =
-                planner.plan(Rels.filter(inner, toInnerFilter(request, swap, variable)), RequiredProperties.NONE);
-        Candidate outer = planOuter(request, swap, true);
+        // If the leading sort keys identify an outer row, its matches can supply the rest of the order.
+        List<SortKey> order = request.required.order();
+        List<SortKey> outerOrder = keysOfSide(request, swap, order);
+        List<SortKey> innerOrder = keysOfSide(request, !swap, order.subList(outerOrder.size(), order.size()));
+        if (outerOrder.size() + innerOrder.size() < order.size()
+                || (!innerOrder.isEmpty() && !ColumnFacts.isUnique(
+                        side(request, swap),
+                        ImmutableBitSet.of(outerOrder.stream().map(SortKey::column).toList())))) {
+            innerOrder = List.of();
+        }
+        Candidate outer = planOuter(request, swap, order.subList(0, order.size() - innerOrder.size()));
+        if (!isWorthSearching(request, swap, outer.rows() * request.fractionRead(outer), candidates)) {
+            return;
+        }
+        RelNode inner = lookups.matches(request.join, swap, kind);
+        double rowsNeeded = kind.outputsRight() ? request.required.rows() : 1;
+        Candidate matches = planner.plan(
+                inner,
+                outer.ordered() || !kind.outputsRight()
+                        ? new RequiredProperties(innerOrder, rowsNeeded)
+                        : RequiredProperties.NONE);
+        if (!matches.ordered()) {
+            outer = planOuter(request, swap, null);
+        }
         Plan plan = new org.tarndb.planner.exec.join.Correlate(
-                outer.plan(), matches.plan(), kind, variable, rows(request, outer, kind));
-        double cost = outer.cost() + outer.rows() * request.fractionRead() * (Cost.REOPEN + matches.cost());
+                outer.plan(),
+                matches.plan(),
+                kind == JoinKind.NULL_AWARE_ANTI ? JoinKind.ANTI : kind,
+                lookups.variable(request.join.getInput(swap ? 0 : 1)),
+                rows(request, outer, kind));
+        double cost = outer.cost() + runs(outer, request.fractionRead(outer)) * (reopenCost(matches.plan()) + matches.cost());
         candidates.add(finish(request, swap, plan, cost, outer.ordered()));
+    }
+
+    private static double runs(Candidate outer, double fractionRead) {
+        return Math.max(Math.min(1, outer.rows()), outer.rows() * fractionRead);
+    }
+
+    /** Returns the cost of opening a plan. The cost of a correlated join already covers its right input. */
+    private static double reopenCost(Plan plan) {
+        if (plan instanceof org.tarndb.planner.exec.join.Correlate || plan instanceof org.tarndb.planner.exec.Project || plan instanceof org.tarndb.planner.exec.Filter) {
+            return reopenCost(plan.inputs().get(0));
+        }
+        return Cost.REOPEN + plan.inputs().stream().mapToDouble(JoinPlanner::reopenCost).sum();
+    }
+
+    /**
+     * Returns whether to consider searching an input repeatedly. Anything but a table must be planned again for that, so it
+     * needs an indexed key and a good chance to beat the candidates. Its parts are then not searched for a second outer
+     * row, which would make the planning time exponential.
+     */
+    private boolean isWorthSearching(Request request, boolean left, double runs, List<Candidate> candidates) {
+        RelNode inner = request.join.getInput(left ? 0 : 1);
+        if (isSearchable(inner)) {
+            return true;
+        }
+        double best = ProjectFilterPlanner.costWithSort(cheapest(candidates, request.required), request.required);
+        double estimate = countLeaves(inner) * (runs * Cost.REOPEN + Math.min(request.rows, request.required.rows()) * Cost.SEEK);
+        int offset = left ? 0 : request.leftFields();
+        return best > Math.max(MIN_NESTED_LOOKUP_COST, estimate)
+                && Rexes.inputFields(List.of(request.join.getCondition())).get(offset, offset + Rels.width(inner)).asList().stream()
+                        .anyMatch(field -> planner.estimator().isIndexed(inner, field - offset))
+                && Rels.isRepeatable(inner)
+                && !Rels.isVolatile(request.join)
+                && !lookups.isSearched(inner);
+    }
+
+    private static int countLeaves(RelNode rel) {
+        return Math.max(1, rel.getInputs().stream().mapToInt(JoinPlanner::countLeaves).sum());
     }
 
     /** Returns whether a relation is a table that can be searched repeatedly with the same results. */
@@ -274,17 +353,6 @@ final class JoinPlanner {
             node = node.getInput(0);
         }
         return node instanceof TableScan scan && scan.getTable().unwrap(CatalogTable.class) != null;
-    }
-
-    /** Rewrites a join condition as a filter on the inner input that reads the outer row from a variable. */
-    private static Expr toInnerFilter(Request request, boolean swap, int variable) {
-        return Exprs.replaceColumns(Rexes.toExpr(request.join.getCondition()), column -> {
-            boolean right = column.index() >= request.leftFields();
-            int index = right ? column.index() - request.leftFields() : column.index();
-            return right == swap
-                    ? new CorrelationRef(variable, index, column.type(), true)
-                    : new ColumnRef(index, column.type(), true);
-        });
     }
 
     Candidate planCorrelate(Correlate correlate, RequiredProperties required) {
@@ -305,18 +373,22 @@ final class JoinPlanner {
         int leftFields = Rels.width(correlate.getLeft());
         boolean canPushOrder = required.order().stream().allMatch(key -> key.column() < leftFields);
         double rows = planner.estimator().rows(correlate);
-        Candidate left =
-                planner.plan(correlate.getLeft(), canPushOrder ? required.withoutRowLimit() : RequiredProperties.NONE);
-
-        Candidate right = planner.plan(correlate.getRight(), RequiredProperties.NONE);
-        double fraction = rows <= 0 ? 1 : Math.min(1, required.rows() / rows);
+        double fraction = rows <= 0 || !canPushOrder ? 1 : Math.min(1, required.rows() / rows);
+        Candidate left = planner.plan(
+                correlate.getLeft(),
+                inputProperties(correlate.getLeft(), canPushOrder ? required.order() : List.of(), fraction));
+        Candidate right = planner.plan(
+                correlate.getRight(),
+                correlate.getJoinType().projectsRight()
+                        ? RequiredProperties.NONE
+                        : new RequiredProperties(List.of(), 1));
         Plan plan = new org.tarndb.planner.exec.join.Correlate(
                 left.plan(),
                 right.plan(),
                 JoinCondition.kindOf(correlate.getJoinType()),
                 correlate.getCorrelationId().getId(),
                 rows);
-        double cost = left.cost() + left.rows() * fraction * (Cost.REOPEN + right.cost());
+        double cost = left.cost() + runs(left, left.ordered() ? fraction : 1) * (Cost.REOPEN + right.cost());
         return new Candidate(plan, cost, canPushOrder && left.ordered());
     }
 }

@@ -37,6 +37,7 @@ public final class PhysicalPlanner {
     private final ScanPlanner scans;
     private final SnapshotPlanner snapshots;
     private final ProjectFilterPlanner projections;
+    private final LookupPlanner lookups;
     private final JoinPlanner joins;
     private final AggregatePlanner aggregates;
     private final SortPlanner sorts;
@@ -50,7 +51,8 @@ public final class PhysicalPlanner {
         this.scans = new ScanPlanner(statistics, estimator, allowedPaths);
         this.snapshots = new SnapshotPlanner(estimator);
         this.projections = new ProjectFilterPlanner(this);
-        this.joins = new JoinPlanner(this);
+        this.lookups = new LookupPlanner(this, cancellation);
+        this.joins = new JoinPlanner(this, lookups);
         this.aggregates = new AggregatePlanner(this);
         this.sorts = new SortPlanner(this);
         this.cancellation = cancellation;
@@ -63,6 +65,10 @@ public final class PhysicalPlanner {
 
     RowEstimator estimator() {
         return estimator;
+    }
+
+    ProjectFilterPlanner projections() {
+        return projections;
     }
 
     ScanPlanner scans() {
@@ -89,7 +95,7 @@ public final class PhysicalPlanner {
 
     private Candidate choose(RelNode rel, RequiredProperties required) {
         if (rel instanceof Project || rel instanceof Filter || rel instanceof TableScan) {
-            return projections.plan(rel, required);
+            return lookups.withHashTable(rel, required, projections.plan(rel, required));
         }
         if (rel instanceof Join join) {
             return joins.planJoin(join, required);

@@ -111,7 +111,7 @@ final class CommonTableDefinition {
                         input.getRowType(),
                         expressions,
                         true,
-                        plans -> new CteScan.Scope(plans.get(0), subPlans)),
+                        plans -> new CteScan.Scope(plans.get(0), subPlans)).withoutRepeats(),
                 query.columns());
     }
 
@@ -126,6 +126,10 @@ final class CommonTableDefinition {
 
     SubPlan subPlan() {
         return subPlan;
+    }
+
+    boolean isCorrelated() {
+        return correlated;
     }
 
     boolean isInlined() {
@@ -260,7 +264,7 @@ final class CommonTableDefinition {
         List<SqlType> types = columns.stream().map(ResultColumn::type).toList();
         int id = compilation.newWorkTableId();
         workTable = AnalyzedQuery.of(
-                OperatorRel.leaf(compilation.cluster(), new WorkTableScan(id, types, WORK_TABLE_ROWS), List.of()),
+                OperatorRel.leaf(compilation.cluster(), new WorkTableScan(id, types, WORK_TABLE_ROWS), List.of()).withoutRepeats(),
                 columns);
         AnalyzedQuery step = new QueryAnalyzer(inner.withRecursionBarrier(null)).analyze(union.right());
         AnalyzedQuery combined = new QueryAnalyzer(inner).combine(union, List.of(seed, step));

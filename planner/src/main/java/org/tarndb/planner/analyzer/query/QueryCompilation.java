@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.optimizer.rewrite.OuterJoins;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -189,13 +190,14 @@ public final class QueryCompilation implements QueryPlanner {
 
     /** Creates a scan that is replaced by the table's query if the table turns out not to need materialization. */
     RelNode scan(CommonTableDefinition table) {
-        RelNode scan = new OperatorRel(
+        OperatorRel scan = new OperatorRel(
                 cluster,
                 List.of(),
                 table.rel().getRowType(),
                 List.of(),
                 false,
                 inputs -> new CteScan(plan(table.subPlan(), table.rel())));
+        scan = table.isCorrelated() ? scan.withoutRepeats() : scan;
         commonTableScans.put(scan, table);
         return scan;
     }
@@ -239,11 +241,12 @@ public final class QueryCompilation implements QueryPlanner {
                 sources.view(),
                 asOfViews,
                 table -> IndexTerms.of(table, sources.view().catalog()));
-        RelNode rel = LogicalRules.apply(inline(query), cancellation);
-        RelNode factored = JoinDisjunctions.apply(rel);
-        rel = factored == rel ? rel : LogicalRules.apply(factored, cancellation);
+        LogicalRules rules = new LogicalRules(cancellation);
+        RelNode rel = rules.apply(inline(query));
+        RelNode simplified = JoinDisjunctions.apply(OuterJoins.reduce(rel));
+        rel = simplified == rel ? rel : rules.apply(simplified);
         rel = new JoinOrder(new RowEstimator(statistics), cancellation).apply(rel);
-        rel = LogicalRules.apply(ColumnPruner.prune(rel), cancellation);
+        rel = rules.apply(ColumnPruner.prune(rel));
         subqueries.planAll(rel);
         return new PhysicalPlanner(statistics, sources.access(), cancellation).plan(rel);
     }

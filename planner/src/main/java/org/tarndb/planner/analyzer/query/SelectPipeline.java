@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.function.WindowFunction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -120,7 +121,7 @@ final class SelectPipeline {
                 rel,
                 types,
                 List.of(),
-                input -> new Aggregate(input, keys, sets, aggregates, Math.max(sets.size(), input.estimatedRows())));
+                input -> new Aggregate(input, keys, sets, aggregates, Math.max(sets.size(), input.estimatedRows()))).withPartition(grouping.sets().stream().reduce(ImmutableBitSet::intersect).orElseThrow());
     }
 
     /** Drops the FROM columns that no expression uses, so that windows do not buffer them. */
@@ -164,7 +165,12 @@ final class SelectPipeline {
                 .toList();
         Projection input = new Projection();
         input.addAll(Rels.columns(rel));
-        ToIntFunction<Expr> columns = expr -> expr instanceof ColumnRef column ? column.index() : input.add(expr);
+        ImmutableBitSet.Builder read = ImmutableBitSet.builder();
+        ToIntFunction<Expr> columns = expr -> {
+            int index = expr instanceof ColumnRef column ? column.index() : input.add(expr);
+            read.set(index);
+            return index;
+        };
         List<SortKey> sortKeys = OrderKey.toSortKeys(keys, columns);
         List<Integer> partition = sortKeys.subList(0, window.partition().size()).stream()
                 .map(SortKey::column)
@@ -179,11 +185,12 @@ final class SelectPipeline {
             types.add(call.type());
             offsets.addAll(Objects.requireNonNull(call.window()).frame().offsets());
         }
+        boolean numbersRows = windowCalls.stream().allMatch(call -> call.function() == WindowFunction.ROW_NUMBER);
         rel = OperatorRel.blocking(
                 Rels.project(rel, input.expressions()),
                 types,
                 offsets,
-                plan -> new Window(plan, partition, order, windowCalls));
+                plan -> new Window(plan, partition, order, windowCalls)).withPartition(ImmutableBitSet.of(partition)).withReadColumns(read.build()).withNumbering(numbersRows ? order : null);
     }
 
     /** Joins the rows of the set-returning calls in some expressions. Calls of equal nesting depth advance in lockstep. */

@@ -1,5 +1,8 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Project;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -235,6 +238,16 @@ final class Subqueries {
                 : Exprs.mapChildren(expr, child -> shift(child, id, offset));
     }
 
+    /** Removes the top nodes that cannot affect whether a query has rows, so that they do not prevent a join. */
+    private static RelNode withoutResultClauses(RelNode rel) {
+        boolean irrelevant = rel instanceof Project
+                || (rel instanceof Aggregate aggregate && aggregate.getGroupCount() > 0)
+                || (rel instanceof Sort sort
+                        && sort.offset == null
+                        && (sort.fetch == null || Rels.constantCount(sort.fetch) > 0));
+        return irrelevant ? withoutResultClauses(rel.getInput(0)) : rel;
+    }
+
     private static boolean isJoinable(Subquery subquery) {
         return Exprs.usesColumns(subquery) && !Exprs.isVolatile(subquery);
     }
@@ -310,8 +323,8 @@ final class Subqueries {
 
         @Override
         public Expr exists() {
-            return define(
-                    Kind.EXISTS, Rels.project(query.input(), List.of()), SqlType.BOOLEAN, List.of(), Literal.TRUE);
+            RelNode rows = hasSideEffects ? query.input() : withoutResultClauses(query.input());
+            return define(Kind.EXISTS, Rels.project(rows, List.of()), SqlType.BOOLEAN, List.of(), Literal.TRUE);
         }
 
         @Override

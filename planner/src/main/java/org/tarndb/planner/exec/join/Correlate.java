@@ -1,5 +1,8 @@
 package org.tarndb.planner.exec.join;
 
+import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.exec.BatchCursor;
+import java.util.function.IntFunction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
@@ -43,108 +46,117 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
         return new CorrelateOperator(this, context);
     }
 
+    /** An operator that copies only the right rows, and gathers the left columns once for each output batch. */
     private static final class CorrelateOperator implements Operator {
+        private static final int FIRST_BATCH_ROWS = 32;
+
         private final Correlate plan;
         private final ExecutionContext context;
         private final Operator left;
-        private final int leftColumns;
-        private final int width;
-        private final BatchBuilder output;
-        private @Nullable Batch leftBatch;
-        private int leftRow;
-        private @Nullable Operator right;
-        private @Nullable Batch rightBatch;
-        private int rightRow;
+        private final long rightGoal;
+        private final IntFunction<@Nullable Object> outerRow = this::outerValue;
+
+        /** The right columns of the output rows. */
+        private final BatchBuilder matches;
+
+        /** The left position of each output row. The length is the batch size, which grows as batches fill. */
+        private int[] sources;
+
+        private Batch leftBatch = Batch.of(new ColumnVector[0], 0);
+        private int nextLeftRow;
+        private int leftPosition;
+        private @Nullable BatchCursor right;
         private boolean matched;
 
         CorrelateOperator(Correlate plan, ExecutionContext context) {
+            long goal = context.rowGoal();
             this.plan = plan;
             this.context = context;
-            this.left = plan.left().open(context);
-            this.leftColumns = plan.left().outputTypes().size();
-            this.width = plan.outputTypes().size();
-            this.output = new BatchBuilder(plan.outputTypes());
+            this.left = plan.left.open(context);
+            this.rightGoal = plan.kind.outputsRight() ? goal : 1;
+            this.matches = new BatchBuilder(plan.kind.outputsRight() ? plan.right.outputTypes() : List.of());
+            this.sources = new int[goal < Batch.CAPACITY ? Math.max(1, (int) goal) : FIRST_BATCH_ROWS];
+        }
+
+        private @Nullable Object outerValue(int column) {
+            return leftBatch.column(column).get(leftPosition);
         }
 
         @Override
         public @Nullable Batch next() {
-            if (right != null && leftBatch != null) {
-                // Another copy of this join may have run since the last call.
-                context.bind(plan.correlationId(), leftBatch.row(leftRow));
-            }
+            // Another copy of this join may have run since the last call.
+            context.bind(plan.correlationId, outerRow);
             while (!isOutputReady()) {
                 context.cancellation().throwIfCancelled();
-                if (right == null && !startRow()) {
+                if (right != null) {
+                    advance(right);
+                } else if (nextLeftRow < leftBatch.size()) {
+                    startRow();
+                } else if (!matches.isEmpty()) {
                     break;
+                } else if (!nextLeftBatch()) {
+                    return null;
                 }
-                advance();
             }
-            return output.isEmpty() ? null : output.build();
+            return output();
         }
 
         private boolean isOutputReady() {
-            return context.isOrderSensitive() ? !output.isEmpty() : output.isFull();
+            return context.isOrderSensitive()
+                    ? !matches.isEmpty()
+                    : matches.size() == sources.length || matches.isFull();
         }
 
-        /** Binds the next left row and opens the right input. Returns false if the left input is exhausted. */
-        private boolean startRow() {
-            while (leftBatch == null || leftRow >= leftBatch.size()) {
-                leftBatch = left.next();
-                leftRow = 0;
-                if (leftBatch == null) {
-                    return false;
-                }
+        private boolean nextLeftBatch() {
+            Batch batch = left.next();
+            if (batch != null) {
+                leftBatch = batch;
+                nextLeftRow = 0;
+                context.bind(plan.correlationId, outerRow);
             }
-            context.bind(plan.correlationId(), leftBatch.row(leftRow));
-            right = plan.right().open(context);
-            rightBatch = null;
+            return batch != null;
+        }
+
+        private void startRow() {
+            leftPosition = leftBatch.position(nextLeftRow++);
             matched = false;
-            return true;
-        }
-
-        /** Reads matches for the current left row until there are no more or the output batch is ready. */
-        private void advance() {
-            while (!isOutputReady()) {
-                if (rightBatch == null || rightRow >= rightBatch.size()) {
-                    rightBatch = right == null ? null : right.next();
-                    rightRow = 0;
-                    if (rightBatch == null) {
-                        finishRow();
-                        return;
-                    }
-                }
-                matched = true;
-                if (!plan.kind().outputsRight()) {
-                    finishRow();
-                    return;
-                }
-                addLeft();
-                output.copyColumns(leftColumns, rightBatch.columns(), rightBatch.position(rightRow++));
-                output.endRow();
+            long outerGoal = context.rowGoal();
+            context.setRowGoal(rightGoal);
+            try {
+                right = new BatchCursor(plan.right.open(context));
+            } finally {
+                context.setRowGoal(outerGoal);
             }
         }
 
-        private void finishRow() {
-            boolean emitLeft = switch (plan.kind()) {
-                case LEFT, ANTI -> !matched;
-                case SEMI -> matched;
-                default -> false;
-            };
-            if (emitLeft) {
-                addLeft();
-                for (int i = leftColumns; i < width; i++) {
-                    output.set(i, null);
-                }
-                output.endRow();
+        /** Adds the next match of the current left row, or finishes the row. */
+        private void advance(BatchCursor rows) {
+            boolean found = rows.hasRow();
+            if (found && plan.kind.outputsRight()) {
+                matched = true;
+                sources[matches.size()] = leftPosition;
+                matches.add(rows.batch().columns(), rows.position());
+                rows.advance();
+                return;
+            }
+            if (found ? plan.kind == JoinKind.SEMI : !matched && plan.kind.emitsUnmatchedLeft()) {
+                sources[matches.size()] = leftPosition;
+                matches.add(new Object[matches.columns().length]);
             }
             closeRight();
-            leftRow++;
         }
 
-        private void addLeft() {
-            if (leftBatch != null) {
-                output.copyColumns(0, leftBatch.columns(), leftBatch.position(leftRow));
+        private Batch output() {
+            Batch rows = matches.build();
+            int leftColumns = leftBatch.columnCount();
+            ColumnVector[] columns = new ColumnVector[leftColumns + rows.columnCount()];
+            for (int i = 0; i < columns.length; i++) {
+                columns[i] = i < leftColumns ? leftBatch.column(i).gather(sources, rows) : rows.column(i - leftColumns);
             }
+            if (rows.size() == sources.length) {
+                sources = new int[Math.min(2 * sources.length, Batch.CAPACITY)];
+            }
+            return rows.withColumns(columns);
         }
 
         private void closeRight() {
@@ -156,7 +168,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
         @Override
         public void offerFilter(int column, RuntimeFilter filter) {
-            if (column < leftColumns && !context.isOrderSensitive()) {
+            if (column < plan.left.outputTypes().size() && !context.isOrderSensitive()) {
                 left.offerFilter(column, filter);
             }
         }

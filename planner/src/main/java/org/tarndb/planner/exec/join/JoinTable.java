@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.join;
 
+import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,6 +36,9 @@ final class JoinTable {
     /** For each row, the next row with the same key, or NONE. */
     private int[] links = new int[INITIAL_ROWS];
 
+    /** The last row for each key number, or null if the rows of a key are linked from the newest to the oldest. */
+    private int @Nullable [] tails;
+
     JoinTable(JoinSpec join, ExecutionContext context) {
         this.context = context;
         this.memory = context.memory().newReservation();
@@ -56,6 +60,12 @@ final class JoinTable {
     void load(BatchCursor right) {
         clear();
         while (!memory.isExhausted() && right.hasRow()) {
+            loadBatch(right);
+        }
+    }
+
+    /** Adds the rest of the current batch, or as much as fits. Returns whether there is memory for more. */
+    boolean loadBatch(BatchCursor right) {
             context.cancellation().throwIfCancelled();
             Batch batch = right.batch();
             ColumnVector[] key = rightKeys(batch);
@@ -66,7 +76,12 @@ final class JoinTable {
                 add(batch, key, position);
                 right.advance();
             } while (position < last && !memory.isExhausted());
-        }
+        return !memory.isExhausted();
+    }
+
+    /** Makes an empty table return the candidates for a key in the order in which they were added. */
+    void keepOrder() {
+        tails = new int[INITIAL_ROWS];
     }
 
     private void add(Batch batch, ColumnVector[] key, int position) {
@@ -80,11 +95,20 @@ final class JoinTable {
         if (row >= links.length) {
             links = Arrays.copyOf(links, 2 * row);
             heads = Arrays.copyOf(heads, 2 * row);
+            tails = tails == null ? null : Arrays.copyOf(tails, 2 * row);
         }
         int known = keys.size();
         int number = keys.add(key, position);
-        links[row] = number == known ? NONE : heads[number];
-        heads[number] = row;
+        if (tails == null || number == known) {
+            links[row] = number == known ? NONE : heads[number];
+            heads[number] = row;
+        } else {
+            links[row] = NONE;
+            links[tails[number]] = row;
+        }
+        if (tails != null) {
+            tails[number] = row;
+        }
     }
 
     Batch rows() {

@@ -51,7 +51,7 @@ public record SubqueryRunner(
         ExecutionContext context = ((ExecutionContext) evaluation).current();
         if (outerValues > 0 || hasHiddenInputs) {
             context.cancellation().throwIfCancelled();
-            context.bind(correlationId, values);
+            context.bind(correlationId, index -> values[index]);
             return run(values, context);
         }
         return kind == Kind.ANY

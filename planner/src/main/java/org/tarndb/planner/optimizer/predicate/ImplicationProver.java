@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.predicate;
 
+import org.tarndb.planner.expr.AnyElement;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -110,9 +111,12 @@ public final class ImplicationProver {
     }
 
     /** Returns whether a condition cannot be TRUE when the operand is NULL. */
-    private static boolean rejectsNull(Expr expr, Expr operand) {
+    public static boolean rejectsNull(Expr expr, Expr operand) {
         if (expr.equals(operand)) {
             return true;
+        }
+        if (expr instanceof AnyElement any && any.isEquality()) {
+            return isStrict(any.operand(), operand);
         }
         if (expr instanceof Logical logical) {
             return logical.kind() == Logical.Kind.AND

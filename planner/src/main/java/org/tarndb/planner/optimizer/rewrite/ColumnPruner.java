@@ -1,5 +1,12 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Union;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -22,8 +29,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.tarndb.planner.algebra.Rexes;
 
 /**
- * A rewrite that removes unused columns. Calcite's RelFieldTrimmer is not used because it miscounts the columns of semi
- * joins and drops volatile expressions.
+ * A rewrite that removes unused columns, and the joins, windows and sorts that only they need. Calcite's RelFieldTrimmer
+ * is not used because it miscounts the columns of semi joins and drops volatile expressions.
  */
 public final class ColumnPruner {
     private ColumnPruner() {}
@@ -47,6 +54,9 @@ public final class ColumnPruner {
         if (rel instanceof Filter filter) {
             return filter(filter, used.union(Rexes.inputFields(List.of(filter.getCondition()))));
         }
+        if (rel instanceof BiRel join && isUnused(join, used)) {
+            return prune(join.getLeft(), used);
+        }
         if (rel instanceof Join join) {
             return join(join, used.union(Rexes.inputFields(List.of(join.getCondition()))));
         }
@@ -60,7 +70,47 @@ public final class ColumnPruner {
         if (rel instanceof Sort sort) {
             return sort(sort, used);
         }
+        if (rel instanceof Union union && union.all) {
+            return new Pruned(Rels.mapInputs(union, input -> exactly(input, used)), used);
+        }
+        if (rel instanceof OperatorRel operator && operator.readColumns() != null) {
+            return operator(operator, operator.readColumns(), used);
+        }
         return new Pruned(Rels.select(Rels.mapInputs(rel, ColumnPruner::prune), IntStream.of(used.toArray())), used);
+    }
+
+    private static RelNode exactly(RelNode rel, ImmutableBitSet used) {
+        Pruned pruned = prune(rel, used);
+        return Rels.select(pruned.rel, IntStream.of(used.toArray()).map(pruned.kept::indexOf));
+    }
+
+    /** Returns whether a join only adds unused columns to each left row. */
+    private static boolean isUnused(BiRel rel, ImmutableBitSet used) {
+        if (used.length() > Rels.width(rel.getLeft())) {
+            return false;
+        }
+        boolean keepsRows = rel instanceof Join join
+                ? join.getJoinType() == JoinRelType.LEFT && ColumnFacts.hasSingleMatches(join)
+                : ((Correlate) rel).getJoinType().projectsRight() && Rels.hasOneRow(rel.getRight());
+        return keepsRows && !Rels.isVolatile(rel) && Rels.isRepeatable(rel.getRight());
+    }
+
+    /** Replaces the unused input columns with NULL, because the operator refers to the others by index. */
+    private static Pruned operator(OperatorRel operator, ImmutableBitSet read, ImmutableBitSet used) {
+        RelNode input = operator.getInput(0);
+        int width = Rels.width(input);
+        if (Rels.width(operator) > width && used.length() <= width && Rels.isRepeatable(operator)) {
+            return prune(input, used);
+        }
+        ImmutableBitSet needed = used.get(0, width).union(read);
+        Pruned pruned = prune(input, needed);
+        List<Expr> columns = Rels.columns(input);
+        for (int i = 0; i < width; i++) {
+            SqlType type = columns.get(i).type();
+            columns.set(i, needed.get(i) ? new ColumnRef(pruned.kept.indexOf(i), type, true) : Literal.ofNull(type));
+        }
+        RelNode rel = operator.copy(operator.getTraitSet(), List.of(Rels.project(pruned.rel, columns)));
+        return new Pruned(Rels.select(rel, IntStream.of(used.toArray())), used);
     }
 
     private static Pruned filter(Filter filter, ImmutableBitSet needed) {
@@ -97,13 +147,16 @@ public final class ColumnPruner {
         return new Pruned(pruned, both.intersect(ImmutableBitSet.range(Rels.width(rel))));
     }
 
-    /** Removes unused aggregate calls. Grouping columns are always kept. */
+    /** Removes unused aggregate calls, and the whole node if each row is a group and no call remains. */
     private static Pruned aggregate(Aggregate aggregate, ImmutableBitSet used) {
         int groups = aggregate.getGroupCount();
         List<AggregateCall> calls = used.toList().stream()
                 .filter(field -> field >= groups)
                 .map(field -> aggregate.getAggCallList().get(field - groups))
                 .toList();
+        if (calls.isEmpty() && groups > 0 && ColumnFacts.isUnique(aggregate.getInput(), aggregate.getGroupSet()) && Rels.isRepeatable(aggregate)) {
+            return prune(Rels.select(aggregate.getInput(), IntStream.of(aggregate.getGroupSet().toArray())), used);
+        }
         ImmutableBitSet.Builder needed = aggregate.getGroupSet().rebuild();
         calls.forEach(call -> needed.addAll(call.getArgList()));
         Pruned input = prune(aggregate.getInput(), needed.build());
@@ -121,6 +174,12 @@ public final class ColumnPruner {
     }
 
     private static Pruned sort(Sort sort, ImmutableBitSet used) {
+        if (used.isEmpty() && Rels.isRepeatable(sort)) { // The consumer only counts the rows.
+            Pruned rows = prune(sort.getInput(), used);
+            return sort.offset == null && sort.fetch == null
+                    ? rows
+                    : new Pruned(LogicalSort.create(rows.rel, RelCollations.EMPTY, sort.offset, sort.fetch), rows.kept);
+        }
         Pruned input = prune(
                 sort.getInput(),
                 used.union(ImmutableBitSet.of(sort.getCollation().getKeys())));

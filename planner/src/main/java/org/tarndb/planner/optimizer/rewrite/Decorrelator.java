@@ -1,5 +1,9 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import java.util.stream.IntStream;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.BiRel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -35,8 +39,8 @@ import org.tarndb.storage.type.TypeKind;
 /**
  * A rewrite of correlated joins to ordinary joins.
  *
- * <p>It applies when the correlation variable is used only in filters, with nothing above them but projections and at
- * most one aggregate without GROUP BY. The filters become the join condition, and the aggregate is grouped by the
+ * <p>It applies when the correlation variable is used only in conditions, with nothing above them but projections, joins
+ * that do not extend them with NULLs, and at most one aggregate without GROUP BY. The conditions become the join condition, and the aggregate is grouped by the
  * columns that they compare:
  *
  * <pre>
@@ -114,25 +118,64 @@ public final class Decorrelator {
         if (!Rels.contains(rel, this::isVariable)) {
             return new PullResult(rel, List.of());
         }
+        if (rel instanceof Join || rel instanceof Correlate) {
+            return pullJoin((BiRel) rel);
+        }
         PullResult input = rel instanceof Filter || rel instanceof Project ? pull(rel.getInput(0)) : null;
         if (input == null) {
             return null;
         }
-        return rel instanceof Filter filter ? pullFilter(filter, input) : pullProject((Project) rel, input);
+        return rel instanceof Filter filter ? pullFilter(filter, input) : project(Rexes.toExpr(((Project) rel).getProjects()), input);
+    }
+
+    /** Pulls conditions above a join. The columns that they add to its inputs follow the join's own columns. */
+    private @Nullable PullResult pullJoin(BiRel rel) {
+        JoinRelType type = rel instanceof Join join ? join.getJoinType() : ((Correlate) rel).getJoinType();
+        PullResult left = pull(rel.getLeft());
+        PullResult right = pull(rel.getRight());
+        RexNode condition = rel instanceof Join join ? join.getCondition() : Rexes.BUILDER.makeLiteral(true);
+        boolean inner = type == JoinRelType.INNER && rel instanceof Join;
+        if (left == null
+                || right == null
+                || (type.generatesNullsOnLeft() && !left.conditions.isEmpty())
+                || (!inner && type != JoinRelType.RIGHT && !right.conditions.isEmpty())
+                || (!inner && Exprs.contains(Rexes.toExpr(condition), this::isVariable))) {
+            return null;
+        }
+        int oldWidth = Rels.width(rel.getLeft());
+        int newWidth = Rels.width(left.rel);
+        IntUnaryOperator moved = column -> column < oldWidth ? column : column - oldWidth + newWidth;
+        List<Expr> conditions = new ArrayList<>(left.conditions);
+        right.conditions.forEach(pulled -> conditions.add(Exprs.remapColumns(pulled, column -> column + newWidth)));
+        Expr remaining = extract(Rels.remapFields(condition, moved), conditions);
+        RelNode joined = rel instanceof Join
+                ? Rels.join(left.rel, right.rel, remaining, type)
+                : rel.copy(rel.getTraitSet(), List.of(left.rel, right.rel));
+        List<Expr> columns = Rels.columns(joined);
+        return project(
+                IntStream.range(0, Rels.width(rel))
+                        .mapToObj(column -> columns.get(moved.applyAsInt(column)))
+                        .toList(),
+                new PullResult(joined, conditions));
     }
 
     private PullResult pullFilter(Filter filter, PullResult input) {
         List<Expr> conditions = new ArrayList<>(input.conditions);
+        return new PullResult(Rels.filter(input.rel, extract(filter.getCondition(), conditions)), conditions);
+    }
+
+    /** Adds the correlated conjuncts of a condition to a list, and returns the rest. */
+    private Expr extract(RexNode condition, List<Expr> conditions) {
         List<Expr> uncorrelated = new ArrayList<>();
-        for (Expr conjunct : Exprs.conjuncts(Rexes.toExpr(filter.getCondition()))) {
+        for (Expr conjunct : Rels.conjuncts(condition)) {
             (Exprs.contains(conjunct, this::isVariable) ? conditions : uncorrelated).add(conjunct);
         }
-        return new PullResult(Rels.filter(input.rel, Logical.and(uncorrelated)), conditions);
+        return Logical.and(uncorrelated);
     }
 
     /** Pulls conditions above a projection, adding the columns that they need to its output. */
-    private @Nullable PullResult pullProject(Project project, PullResult input) {
-        List<Expr> exprs = Rexes.toExpr(project.getProjects());
+    private @Nullable PullResult project(List<Expr> outputs, PullResult input) {
+        List<Expr> exprs = new ArrayList<>(outputs);
         if (exprs.stream().anyMatch(expr -> Exprs.contains(expr, this::isVariable))) {
             return null;
         }
@@ -142,7 +185,7 @@ public final class Decorrelator {
                 Rels.project(input.rel, exprs),
                 input.conditions.stream()
                         .map(condition ->
-                                Exprs.remapColumns(condition, column -> Rels.width(project) + needed.indexOf(column)))
+                                Exprs.remapColumns(condition, column -> outputs.size() + needed.indexOf(column)))
                         .toList());
     }
 
@@ -205,25 +248,7 @@ public final class Decorrelator {
 
     /** Returns whether one node of an expression might fail for some rows but not for others. */
     private static boolean canFail(Expr node) {
-        if (!Exprs.usesColumns(node)) {
-            return false;
-        }
-        if (node instanceof CastExpr cast) {
-            SqlType from = cast.operand().type();
-            return !Casts.isIdentity(from, cast.type())
-                    && !(from.kind().isInteger() && cast.type().equals(SqlType.NUMERIC));
-        }
-        if (!(node instanceof Call call)) {
-            return node instanceof Subquery || node instanceof AnyElement;
-        }
-        if (!(call.function() instanceof Intrinsic operator)) {
-            return !(call.function().sqlName().matches("!?~~\\*?")
-                    && call.arguments().get(1) instanceof Literal);
-        }
-        // Exact arithmetic overflows only beyond 131,072 digits.
-        return call.type().kind() == TypeKind.DECIMAL
-                ? operator == Intrinsic.DIVIDE || operator == Intrinsic.MODULO
-                : call.type().kind() != TypeKind.BOOLEAN;
+        return Exprs.usesColumns(node) && Rels.nodeCanFail(node);
     }
 
     /** Returns whether a condition selects one group of a column. */

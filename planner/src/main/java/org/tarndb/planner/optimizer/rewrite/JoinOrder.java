@@ -1,5 +1,9 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import java.util.function.UnaryOperator;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Project;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -18,7 +22,13 @@ import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.storage.error.Cancellation;
 
-/** A rewrite that reorders inner joins to minimize the total number of intermediate rows. */
+/**
+ * A rewrite that reorders joins to minimize the total number of intermediate rows.
+ *
+ * <p>The right input of a left, semi or anti join is a <em>dependent</em> input. It stays a right input, and can be joined
+ * to any tree that has the inputs that its condition uses. This covers the first two outer join identities in
+ * PostgreSQL's optimizer README.
+ */
 public final class JoinOrder {
     private final RowEstimator estimator;
     private final Cancellation cancellation;
@@ -30,38 +40,43 @@ public final class JoinOrder {
 
     public RelNode apply(RelNode rel) {
         cancellation.throwIfCancelled();
-        if (isInner(rel)) {
-            List<RelNode> inputs = new ArrayList<>();
-            List<RexNode> conjuncts = new ArrayList<>();
-            collect(rel, 0, inputs, conjuncts);
-            if (inputs.size() > 2 && inputs.size() <= JoinGraph.MAX_INPUTS) {
-                inputs.replaceAll(this::apply);
-                return new JoinGraph(inputs, conjuncts, estimator).optimize();
+        if (rel instanceof Join && isReorderable(rel)) {
+            int inputs = countInputs(rel);
+            if (inputs > 2 && inputs <= JoinGraph.MAX_INPUTS) {
+                return new JoinGraph(estimator, this::apply).reorder(rel);
             }
         }
         return Rels.mapInputs(rel, this::apply);
     }
 
-    private static boolean isInner(RelNode rel) {
-        return rel instanceof Join join && join.getJoinType() == JoinRelType.INNER;
+    /** Returns whether a node is a join that can move, or a filter or a choice of columns above such a join. */
+    private static boolean isReorderable(RelNode rel) {
+        if (rel instanceof Join join) {
+            return join.getJoinType() == JoinRelType.INNER
+                    || (join.getJoinType() != JoinRelType.FULL && !Rels.isVolatile(join));
+        }
+        boolean transparent = rel instanceof Project project
+                ? project.getProjects().stream().allMatch(RexInputRef.class::isInstance)
+                : rel instanceof Filter && !Rels.isVolatile(rel);
+        return transparent && isReorderable(rel.getInput(0));
     }
 
-    /** Flattens nested inner joins. {@code offset} is the index of the relation's first field in the flattened join. */
-    private void collect(RelNode rel, int offset, List<RelNode> inputs, List<RexNode> conjuncts) {
-        if (!isInner(rel)) {
-            inputs.add(rel);
-            return;
+    private static int countInputs(RelNode rel) {
+        if (!isReorderable(rel)) {
+            return 1;
         }
-        Join join = (Join) rel;
-        collect(join.getLeft(), offset, inputs, conjuncts);
-        collect(join.getRight(), offset + join.getLeft().getRowType().getFieldCount(), inputs, conjuncts);
-        for (RexNode conjunct : RelOptUtil.conjunctions(join.getCondition())) {
-            conjuncts.add(RexUtil.shift(conjunct, offset));
+        if (!(rel instanceof Join join)) {
+            return countInputs(rel.getInput(0));
         }
+        return switch (join.getJoinType()) {
+            case INNER -> countInputs(join.getLeft()) + countInputs(join.getRight());
+            case RIGHT -> 1 + countInputs(join.getRight());
+            default -> countInputs(join.getLeft()) + 1;
+        };
     }
 
     /**
-     * The inputs and conditions of a multiway inner join, and the search for its best join tree.
+     * The inputs and conditions of a multiway join, and the search for its best join tree.
      *
      * <p>Small graphs are searched exhaustively with the DPsub algorithm (Moerkotte and Neumann, "Analysis of Two Existing
      * and One New Dynamic Programming Algorithm", VLDB 2006). Larger graphs use a greedy search that repeatedly joins the
@@ -74,16 +89,35 @@ public final class JoinOrder {
         private static final int MAX_EXHAUSTIVE_INPUTS = 9;
         private static final double DEFAULT_SELECTIVITY = 0.25;
 
-        private final List<RelNode> inputs;
         private final RowEstimator estimator;
-        private final int[] inputOfField;
-        private final int[] offsets;
+        private final UnaryOperator<RelNode> optimizeInput;
+        private final List<Input> inputs = new ArrayList<>();
+
+        /** The input of each field. The graph numbers the fields of all inputs consecutively. */
+        private final List<Integer> inputOfField = new ArrayList<>();
+
+        private final Map<Long, List<RexNode>> conjunctsByInputs = new LinkedHashMap<>();
         private final List<Edge> edges = new ArrayList<>();
+
+        private record Input(RelNode rel, int firstField, @Nullable Dependency dependency) {}
+
+        /**
+         * The join of a dependent input.
+         *
+         * @param required the bit mask of the inputs that its left side must have
+         * @param factor the number of result rows per left row
+         */
+        private record Dependency(JoinRelType type, RexNode condition, long required, double factor) {}
 
         /** A join condition, the bit mask of the inputs that it refers to, and its selectivity. */
         private record Edge(RexNode condition, long inputs, double selectivity) {
             boolean within(long set) {
                 return (inputs & ~set) == 0;
+            }
+
+            /** Returns whether a join is the first to have the inputs. A dependent input is filtered after its join. */
+            boolean appliesAt(Tree left, Tree right, boolean dependent) {
+                return within(left.inputs | right.inputs) && !within(left.inputs) && (dependent || !within(right.inputs));
             }
         }
 
@@ -91,28 +125,110 @@ public final class JoinOrder {
         private record Tree(
                 long inputs, @Nullable Tree left, @Nullable Tree right, double rows, double cost) {}
 
-        JoinGraph(List<RelNode> inputs, List<RexNode> conjuncts, RowEstimator estimator) {
-
-            this.inputs = inputs;
+        JoinGraph(RowEstimator estimator, UnaryOperator<RelNode> optimizeInput) {
             this.estimator = estimator;
-            this.offsets = new int[inputs.size() + 1];
-            for (int i = 0; i < inputs.size(); i++) {
-                offsets[i + 1] = offsets[i] + inputs.get(i).getRowType().getFieldCount();
-            }
-            this.inputOfField = new int[offsets[inputs.size()]];
-            for (int i = 0; i < inputs.size(); i++) {
-                Arrays.fill(inputOfField, offsets[i], offsets[i + 1], i);
-            }
-            Map<Long, List<RexNode>> byInputs = new LinkedHashMap<>();
-            conjuncts.forEach(conjunct -> byInputs.computeIfAbsent(inputsOf(conjunct), set -> new ArrayList<>())
-                    .add(conjunct));
-            byInputs.forEach((set, group) -> edges.add(edge(RexUtil.composeConjunction(Rexes.BUILDER, group), set)));
+            this.optimizeInput = optimizeInput;
         }
 
+        RelNode reorder(RelNode rel) {
+            List<Integer> outputs = add(rel);
+            conjunctsByInputs.forEach(
+                    (set, group) -> edges.add(edge(RexUtil.composeConjunction(Rexes.BUILDER, group), set)));
+            ReorderedJoin best = build(inputs.size() <= MAX_EXHAUSTIVE_INPUTS ? exhaustive() : greedy());
+            List<Edge> remaining = edges.stream()
+                    .filter(edge -> Long.bitCount(edge.inputs) < 2 && dependency(edge.inputs) == null)
+                    .toList();
+            return Rels.select(
+                    Rels.filter(best.rel, conditions(remaining, best.fields)),
+                    outputs.stream().mapToInt(best.fields::indexOf));
+        }
+
+        /** Adds the inputs and conditions of a relation, and returns the numbers of its fields. */
+        private List<Integer> add(RelNode rel) {
+            if (!isReorderable(rel)) {
+                return addInput(rel, null);
+            }
+            if (rel instanceof Project project) {
+                List<Integer> fields = add(project.getInput());
+                return project.getProjects().stream()
+                        .map(output -> fields.get(((RexInputRef) output).getIndex()))
+                        .toList();
+            }
+            long before = allInputs();
+            if (rel instanceof Filter filter) {
+                List<Integer> fields = add(filter.getInput());
+                for (RexNode conjunct : RelOptUtil.conjunctions(Rels.remapFields(filter.getCondition(), fields::get))) {
+                    addConjunct(conjunct, inputsOf(conjunct) | guards(conjunct, before));
+                }
+                return fields;
+            }
+            Join join = (Join) rel;
+            if (join.getJoinType() != JoinRelType.INNER) {
+                return addDependentJoin(join, before);
+            }
+            List<Integer> fields = concat(add(join.getLeft()), add(join.getRight()));
+            for (RexNode conjunct : RelOptUtil.conjunctions(Rels.remapFields(join.getCondition(), fields::get))) {
+                addConjunct(conjunct, inputsOf(conjunct));
+            }
+            return fields;
+        }
+
+        private List<Integer> addDependentJoin(Join join, long before) {
+            boolean swap = join.getJoinType() == JoinRelType.RIGHT;
+            RelNode left = join.getInput(swap ? 1 : 0);
+            RelNode right = join.getInput(swap ? 0 : 1);
+            List<Integer> leftFields = add(left);
+            List<Integer> rightFields = fields(inputOfField.size(), right);
+            List<Integer> fields = swap ? concat(rightFields, leftFields) : concat(leftFields, rightFields);
+            RexNode condition = Rels.remapFields(join.getCondition(), fields::get);
+            double leftRows = estimator.rows(left);
+            addInput(
+                    right,
+                    new Dependency(
+                            swap ? JoinRelType.LEFT : join.getJoinType(),
+                            condition,
+                            inputsOf(condition) | guards(condition, before),
+                            leftRows > 0 ? estimator.rows(join) / leftRows : 1));
+            return join.getJoinType().projectsRight() ? fields : leftFields;
+        }
+
+        /** Returns the inputs below a condition if it can fail, so that it is not evaluated for rows that they reject. */
+        private long guards(RexNode condition, long before) {
+            return Rels.canFail(Rexes.toExpr(condition)) ? allInputs() & ~before : 0;
+        }
+
+        private List<Integer> addInput(RelNode rel, @Nullable Dependency dependency) {
+            List<Integer> fields = fields(inputOfField.size(), rel);
+            Input input = new Input(optimizeInput.apply(rel), inputOfField.size(), dependency);
+            fields.forEach(field -> inputOfField.add(inputs.size()));
+            inputs.add(input);
+            return fields;
+        }
+
+        private void addConjunct(RexNode conjunct, long set) {
+            conjunctsByInputs.computeIfAbsent(set, unused -> new ArrayList<>()).add(conjunct);
+        }
+
+        private static List<Integer> fields(int first, RelNode rel) {
+            return IntStream.range(first, first + Rels.width(rel)).boxed().toList();
+        }
+
+        private static List<Integer> concat(List<Integer> left, List<Integer> right) {
+            List<Integer> both = new ArrayList<>(left);
+            both.addAll(right);
+            return both;
+        }
+
+        /** Returns the dependency of a set that consists of one dependent input, and otherwise null. */
+        private @Nullable Dependency dependency(long set) {
+            return Long.bitCount(set) == 1 ? inputs.get(Long.numberOfTrailingZeros(set)).dependency : null;
+        }
+
+        /** Returns the inputs that a condition uses, among those added so far. */
         private long inputsOf(RexNode condition) {
             long set = 0;
             for (int field : Rexes.inputFields(List.of(condition))) {
-                set |= 1L << inputOfField[field];
+                set |= field < inputOfField.size() ? 1L << inputOfField.get(field) : 0;
             }
             return set;
         }
@@ -121,36 +237,39 @@ public final class JoinOrder {
             if (Long.bitCount(set) != 2) {
                 return new Edge(condition, set, DEFAULT_SELECTIVITY);
             }
-            int first = Long.numberOfTrailingZeros(set);
-            int second = Long.SIZE - 1 - Long.numberOfLeadingZeros(set);
-            int firstFields = offsets[first + 1] - offsets[first];
-            RexNode local = Rels.remapFields(condition, field -> {
-                int input = inputOfField[field];
-                return field - offsets[input] + (input == first ? 0 : firstFields);
-            });
-            return new Edge(condition, set, estimator.joinSelectivity(inputs.get(first), inputs.get(second), local));
-        }
-
-        RelNode optimize() {
-            return withOriginalFields(build(inputs.size() <= MAX_EXHAUSTIVE_INPUTS ? exhaustive() : greedy()));
+            Input first = inputs.get(Long.numberOfTrailingZeros(set));
+            Input second = inputs.get(Long.SIZE - 1 - Long.numberOfLeadingZeros(set));
+            RexNode local = Rels.remapFields(
+                    condition,
+                    field -> field < second.firstField
+                            ? field - first.firstField
+                            : field - second.firstField + Rels.width(first.rel));
+            return new Edge(condition, set, estimator.joinSelectivity(first.rel, second.rel, local));
         }
 
         private Tree leaf(int input) {
-            return new Tree(1L << input, null, null, Math.max(1, estimator.rows(inputs.get(input))), 0);
+            return new Tree(1L << input, null, null, Math.max(1, estimator.rows(inputs.get(input).rel)), 0);
         }
 
-        private Tree join(Tree left, Tree right) {
-            long set = left.inputs | right.inputs;
-            double rows = left.rows * right.rows;
-            boolean connected = false;
+        /** Returns the join of two trees, or null if it would change the result. */
+        private @Nullable Tree join(Tree left, Tree right) {
+            Dependency dependency = dependency(right.inputs);
+            if (dependency(left.inputs) != null) {
+                return dependency == null ? join(right, left) : null;
+            }
+            if (dependency != null && (dependency.required & ~left.inputs) != 0) {
+                return null;
+            }
+            double rows = left.rows * (dependency == null ? right.rows : dependency.factor);
+            boolean connected = dependency != null;
             for (Edge edge : edges) {
-                if (edge.within(set) && !edge.within(left.inputs) && !edge.within(right.inputs)) {
+                if (edge.appliesAt(left, right, dependency != null)) {
                     rows *= edge.selectivity;
                     connected = true;
                 }
             }
             double cost = left.cost + right.cost + rows + (connected ? 0 : rows);
-            return new Tree(set, left, right, Math.max(1, rows), cost);
+            return new Tree(left.inputs | right.inputs, left, right, Math.max(1, rows), cost);
         }
 
         private Tree exhaustive() {
@@ -162,16 +281,22 @@ public final class JoinOrder {
             return Objects.requireNonNull(best[all]);
         }
 
-        private Tree bestOf(int set, @Nullable Tree[] best) {
+        private @Nullable Tree bestOf(int set, @Nullable Tree[] best) {
             Tree result = null;
             int lowest = Integer.lowestOneBit(set);
             for (int part = (set - 1) & set; part > 0; part = (part - 1) & set) {
-                if ((part & lowest) != 0) {
-                    Tree joined = join(Objects.requireNonNull(best[part]), Objects.requireNonNull(best[set & ~part]));
-                    result = result == null || joined.cost < result.cost ? joined : result;
+                Tree left = best[part];
+                Tree right = best[set & ~part];
+                Tree joined = (part & lowest) == 0 || left == null || right == null ? null : join(left, right);
+                // On a tie, dependent inputs keep their written order.
+                if (joined != null
+                        && (result == null
+                                || joined.cost < result.cost
+                                || (joined.cost == result.cost && dependency(set & ~part) != null))) {
+                    result = joined;
                 }
             }
-            return Objects.requireNonNull(result);
+            return result;
         }
 
         private Tree greedy() {
@@ -184,7 +309,9 @@ public final class JoinOrder {
                 for (int i = 0; i < trees.size(); i++) {
                     for (int j = i + 1; j < trees.size(); j++) {
                         Tree joined = join(trees.get(i), trees.get(j));
-                        best = best == null || incrementalCost(joined) < incrementalCost(best) ? joined : best;
+                        if (joined != null && (best == null || incrementalCost(joined) < incrementalCost(best))) {
+best = joined;
+}
                     }
                 }
                 Tree cheapest = Objects.requireNonNull(best);
@@ -202,39 +329,39 @@ public final class JoinOrder {
         private record ReorderedJoin(RelNode rel, List<Integer> fields) {}
 
         private ReorderedJoin build(Tree tree) {
-            List<Integer> fields = new ArrayList<>();
-            if (tree.left == null || tree.right == null) {
-                int input = Long.numberOfTrailingZeros(tree.inputs);
-                for (int i = offsets[input]; i < offsets[input + 1]; i++) {
-                    fields.add(i);
-                }
-                return new ReorderedJoin(inputs.get(input), fields);
+            Tree leftTree = tree.left;
+            Tree rightTree = tree.right;
+            if (leftTree == null || rightTree == null) {
+                Input input = inputs.get(Long.numberOfTrailingZeros(tree.inputs));
+                return new ReorderedJoin(input.rel, fields(input.firstField, input.rel));
             }
-            ReorderedJoin left = build(tree.left);
-            ReorderedJoin right = build(tree.right);
-            fields.addAll(left.fields);
-            fields.addAll(right.fields);
-            List<RexNode> conditions = new ArrayList<>();
-            for (Edge edge : edges) {
-                boolean appliesHere =
-                        edge.within(tree.inputs) && !edge.within(tree.left.inputs) && !edge.within(tree.right.inputs);
-                boolean appliesAtRoot = Long.bitCount(edge.inputs) < 2 && tree.inputs == allInputs();
-                if (appliesHere || appliesAtRoot) {
-                    conditions.add(Rels.remapFields(edge.condition, fields::indexOf));
-                }
+            ReorderedJoin left = build(leftTree);
+            ReorderedJoin right = build(rightTree);
+            List<Integer> fields = concat(left.fields, right.fields);
+            Dependency dependency = dependency(rightTree.inputs);
+            List<RexNode> conditions = conditions(
+                    edges.stream()
+                            .filter(edge -> edge.appliesAt(leftTree, rightTree, dependency != null))
+                            .toList(),
+                    fields);
+            if (dependency == null) {
+                RexNode condition = RexUtil.composeConjunction(Rexes.BUILDER, conditions);
+                return new ReorderedJoin(Rels.join(left.rel, right.rel, condition, JoinRelType.INNER), fields);
             }
+            RelNode join = Rels.join(
+                    left.rel, right.rel, Rels.remapFields(dependency.condition, fields::indexOf), dependency.type);
+            return new ReorderedJoin(
+                    Rels.filter(join, conditions), dependency.type.projectsRight() ? fields : left.fields);
+        }
 
-            RexNode condition = RexUtil.composeConjunction(Rexes.BUILDER, conditions);
-            return new ReorderedJoin(Rels.join(left.rel, right.rel, condition, JoinRelType.INNER), fields);
+        private static List<RexNode> conditions(List<Edge> edges, List<Integer> fields) {
+            return edges.stream()
+                    .map(edge -> Rels.remapFields(edge.condition, fields::indexOf))
+                    .toList();
         }
 
         private long allInputs() {
-            return -1L >>> (Long.SIZE - inputs.size());
-        }
-
-        private RelNode withOriginalFields(ReorderedJoin reordered) {
-            return Rels.select(
-                    reordered.rel, IntStream.range(0, inputOfField.length).map(reordered.fields::indexOf));
+            return inputs.isEmpty() ? 0 : -1L >>> (Long.SIZE - inputs.size());
         }
     }
 }

@@ -1,5 +1,21 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Case;
+import org.tarndb.planner.expr.Call;
+import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.apache.calcite.rel.rules.FilterSortTransposeRule;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -43,6 +59,7 @@ public final class LogicalRules {
             toRule(FilterMergeRule.Config.DEFAULT),
             toRule(FilterAggregateTransposeRule.Config.DEFAULT),
             toRule(FilterSetOpTransposeRule.Config.DEFAULT),
+            toRule(FilterSortTransposeRule.Config.DEFAULT),
             toRule(FilterCorrelateRule.Config.DEFAULT),
             toRule(ProjectMergeRule.Config.DEFAULT),
             toRule(ProjectRemoveRule.Config.DEFAULT),
@@ -52,7 +69,7 @@ public final class LogicalRules {
     /** The result for each visited node. A node to which no rule applies is its own result. */
     private final Map<RelNode, RelNode> results = new IdentityHashMap<>();
 
-    private LogicalRules(Cancellation cancellation) {
+    public LogicalRules(Cancellation cancellation) {
         this.cancellation = cancellation;
     }
 
@@ -60,18 +77,14 @@ public final class LogicalRules {
         return rule.withRelBuilderFactory(Rels.FACTORY).toRule();
     }
 
-    /** Applies the rules from the root downward until none changes the tree. */
-    public static RelNode apply(RelNode rel, Cancellation cancellation) {
-        return new LogicalRules(cancellation).rewrite(rel);
-    }
-
-    private RelNode rewrite(RelNode original) {
+    /** Applies the rules from the root downward until none changes the tree. Skips the results of earlier calls. */
+    public RelNode apply(RelNode original) {
         RelNode rel = original;
         while (!results.containsKey(rel)) {
             cancellation.throwIfCancelled();
             RelNode next = applyFirstRule(rel);
             if (next == null) {
-                next = Rels.mapInputs(rel, this::rewrite);
+                next = Rels.mapInputs(rel, this::apply);
             }
             if (next == rel) {
                 results.put(rel, rel);
@@ -89,6 +102,10 @@ public final class LogicalRules {
                 && filter.getInput() instanceof LogicalProject project
                 && Rels.isVolatile(project)) {
             return pushBelowVolatileColumns(filter, project);
+        }
+        if (rel instanceof LogicalFilter filter && filter.getInput() instanceof OperatorRel operator) {
+            RelNode pushed = Rels.isVolatile(filter) ? null : pushBelowOperator(filter, operator);
+            return pushed != null ? pushed : limitRowNumbers(filter, operator);
         }
         for (RelOptRule rule : RULES) {
             RuleCall call = match(rule.getOperand(), rel);
@@ -115,6 +132,71 @@ public final class LogicalRules {
             }
         }
         return below.isEmpty() ? null : Rels.filter(Rels.mapInputs(project, input -> Rels.filter(input, below)), above);
+    }
+
+    /** Moves the conditions on an operator's partition columns below it. */
+    private static @Nullable RelNode pushBelowOperator(LogicalFilter filter, OperatorRel operator) {
+        List<RexNode> below = new ArrayList<>();
+        List<RexNode> above = new ArrayList<>();
+        for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
+            boolean movable = !operator.partition().isEmpty()
+                    && operator.partition().contains(Rexes.inputFields(List.of(conjunct)))
+                    && !Exprs.contains(Rexes.toExpr(conjunct), Subquery.class::isInstance);
+            (movable ? below : above).add(conjunct);
+        }
+        if (below.isEmpty()) {
+            return null;
+        }
+        OperatorRel filtered = operator.copy(operator.getTraitSet(), List.of(Rels.filter(operator.getInput(0), below)));
+        // A row lock can return a newer version of a row, which must pass the conditions too.
+        return operator.isRepeatable()
+                ? Rels.filter(filtered, above)
+                : Rels.filter(filtered.withPartition(ImmutableBitSet.of()), List.of(filter.getCondition()));
+    }
+
+    /** Limits the input of {@code row_number()} if there is only one partition and a filter bounds the number. */
+    private static @Nullable RelNode limitRowNumbers(LogicalFilter filter, OperatorRel window) {
+        List<SortKey> order = window.numbering();
+        if (order == null) {
+            return null;
+        }
+        RelNode input = window.getInput(0);
+        for (Expr conjunct : Rels.conjuncts(filter.getCondition())) {
+            Expr bound = upperBound(conjunct, Rels.width(input));
+            if (bound != null
+                    && window.partition().asList().stream().allMatch(column -> ColumnFacts.isConstant(input, column))
+                    && Rels.isRepeatable(input)) {
+                Expr zero = new Literal(SqlType.BIGINT, 0L);
+                Expr positive = Call.of(Intrinsic.GREATER, SqlType.BOOLEAN, bound, zero);
+                Expr count = bound instanceof Literal literal && literal.value() instanceof Long value
+                        ? new Literal(SqlType.BIGINT, Math.max(0, value))
+                        : new Case(List.of(new Case.When(positive, bound)), zero, SqlType.BIGINT);
+                RelNode limited = window.withNumbering(null)
+                        .copy(window.getTraitSet(), List.of(Rels.sort(input, order, null, count)));
+                return filter.copy(filter.getTraitSet(), List.of(limited));
+            }
+        }
+        return null;
+    }
+
+    /** Returns the integer that a condition does not allow a column at {@code first} or later to exceed, or null. */
+    private static @Nullable Expr upperBound(Expr condition, int first) {
+        if (!(condition instanceof Call call) || !(call.function() instanceof Intrinsic operator)) {
+            return null;
+        }
+        int side = switch (operator) {
+            case LESS, LESS_OR_EQUAL -> 0;
+            case GREATER, GREATER_OR_EQUAL -> 1;
+            case EQUAL -> call.arguments().get(0) instanceof ColumnRef ? 0 : 1;
+            default -> -1;
+        };
+        if (side < 0 || !(call.arguments().get(side) instanceof ColumnRef column) || column.index() < first) {
+            return null;
+        }
+        Expr value = call.arguments().get(1 - side);
+        return (value instanceof Literal || value instanceof ParameterRef) && value.type().kind().isInteger()
+                ? value
+                : null;
     }
 
     /** Matches a rule's pattern, which must consist of one node or of a node and its only input. */

@@ -1,5 +1,13 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.expr.AnyElement;
+import org.tarndb.planner.expr.DomainCheck;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CastExpr;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -249,8 +257,53 @@ public final class Rels {
         return rel instanceof LogicalFilter filter && !RexUtil.isDeterministic(filter.getCondition());
     }
 
+    /** Returns whether a relation can run any number of times, or only in part, without another visible effect. */
+    public static boolean isRepeatable(RelNode rel) {
+        boolean repeatable = rel instanceof OperatorRel || rel instanceof LogicalSort
+                ? expressions(rel).stream().noneMatch(Exprs::isVolatile)
+                : !isVolatile(rel);
+        return repeatable
+                && !(rel instanceof OperatorRel operator && !operator.isRepeatable())
+                && rel.getInputs().stream().allMatch(Rels::isRepeatable);
+    }
+
+    /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
+    public static boolean canFail(Expr expr) {
+        return Exprs.contains(expr, Rels::nodeCanFail);
+    }
+
+    static boolean nodeCanFail(Expr node) {
+        if (node instanceof CastExpr cast) {
+            SqlType from = cast.operand().type();
+            boolean widens = cast.type().equals(SqlType.NUMERIC) || cast.type().equals(SqlType.BIGINT);
+            return !Casts.isIdentity(from, cast.type()) && !(from.kind().isInteger() && widens);
+        }
+        if (!(node instanceof Call call)) {
+            return node instanceof Subquery
+                    || node instanceof DomainCheck
+                    || (node instanceof AnyElement any && !any.isEquality());
+        }
+        if (!(call.function() instanceof Intrinsic operator)) {
+            return !(call.function().sqlName().matches("!?~~\\*?")
+                    && call.arguments().get(1) instanceof Literal);
+        }
+        // Exact arithmetic overflows only beyond 131,072 digits.
+        return call.type().kind() == TypeKind.DECIMAL
+                ? operator == Intrinsic.DIVIDE || operator == Intrinsic.MODULO
+                : call.type().kind() != TypeKind.BOOLEAN;
+    }
+
+    /** Returns the value of LIMIT or OFFSET if it is a literal, and otherwise -1. */
+    public static long constantCount(RexNode count) {
+        return Rexes.toExpr(count) instanceof Literal literal && literal.value() instanceof Long value ? value : -1;
+    }
+
+    public static List<Expr> conjuncts(RexNode condition) {
+        return Exprs.conjuncts(Rexes.toExpr(condition));
+    }
+
     /** Returns whether a test holds for any part of any expression in a tree. */
-    static boolean contains(RelNode rel, Predicate<Expr> test) {
+    public static boolean contains(RelNode rel, Predicate<Expr> test) {
         return expressions(rel).stream().anyMatch(expr -> Exprs.contains(expr, test))
                 || rel.getInputs().stream().anyMatch(input -> contains(input, test));
     }

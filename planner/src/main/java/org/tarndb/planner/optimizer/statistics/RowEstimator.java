@@ -1,5 +1,9 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import org.apache.calcite.rel.core.SetOp;
+import java.util.Comparator;
+import java.util.Collections;
+import java.util.stream.IntStream;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +173,28 @@ public final class RowEstimator {
                 : statistics.distinctValues(origin.table, origin.term).orElse(fallback);
     }
 
+    /** Estimates the number of distinct values of a field from a sample of its table. */
+    public double sampledDistinct(RelNode rel, int field) {
+        Origin origin = origin(rel, field);
+        double fallback = distinct(rel, field);
+        return origin == null
+                ? fallback
+                : statistics.sampleDistinctValues(origin.table, origin.term).orElse(fallback);
+    }
+
+    /** Returns whether a field comes from a column or expression that is part of a key or an index. */
+    public boolean isIndexed(RelNode rel, int field) {
+        Origin origin = origin(rel, field);
+        if (origin == null) {
+            return false;
+        }
+        TableTerms terms = statistics.terms(origin.table);
+        return origin.table.primaryKey().contains(origin.term)
+                || origin.table.indexes().stream()
+                        .anyMatch(index -> IntStream.range(0, index.columns().size())
+                                .anyMatch(part -> terms.term(index, part) == origin.term));
+    }
+
     /** A column or indexed expression of a scanned table. */
     record Origin(TableScan rel, TableDef table, int term) {}
 
@@ -179,8 +205,14 @@ public final class RowEstimator {
             CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
             return table == null ? null : new Origin(scan, table.table(), field);
         }
-        if (rel instanceof Filter || rel instanceof Sort) {
+        if (rel instanceof Filter
+                || rel instanceof Sort
+                || (rel instanceof OperatorRel operator
+                        && (operator.isStreaming() || operator.partition().get(field)))) {
             return origin(rel.getInput(0), field);
+        }
+        if (rel instanceof SetOp) { // The largest input determines both the cost and the number of values.
+            return origin(Collections.max(rel.getInputs(), Comparator.comparingDouble(this::rows)), field);
         }
         if (rel instanceof Project project) {
             RexNode expression = project.getProjects().get(field);

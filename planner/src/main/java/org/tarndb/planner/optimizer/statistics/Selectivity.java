@@ -189,12 +189,7 @@ final class Selectivity {
         }
 
         double sampledValues() {
-            double fallback = estimator.distinct(rel, field);
-            return origin == null
-                    ? fallback
-                    : statistics
-                            .sampleDistinctValues(origin.table(), origin.term())
-                            .orElse(fallback);
+            return estimator.sampledDistinct(rel, field);
         }
     }
 }

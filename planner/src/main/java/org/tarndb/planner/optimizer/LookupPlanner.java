@@ -1,0 +1,211 @@
+package org.tarndb.planner.optimizer;
+
+import org.tarndb.storage.error.Cancellation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.exec.join.HashLookup;
+import org.tarndb.planner.exec.join.JoinKind;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
+import org.tarndb.planner.optimizer.rewrite.LogicalRules;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The planner for inputs that are searched for values from elsewhere: the outer row of a join or subquery, or the
+ * constants that restrict the other input of a join.
+ */
+final class LookupPlanner {
+    /** The input size below which a scan is as fast as a hash table. */
+    private static final double MIN_HASHED_ROWS = 64;
+
+    private final PhysicalPlanner planner;
+    private final LogicalRules rules;
+
+    /** The correlation variable through which each inner input reads the outer row. */
+    private final Map<RelNode, Integer> variables = new IdentityHashMap<>();
+
+    /** Equal requests get the same node, so that it is planned once. */
+    private final Map<Search, RelNode> searches = new HashMap<>();
+
+    private final Map<Join, List<RelNode>> restrictedInputs = new IdentityHashMap<>();
+
+    private record Search(RelNode rel, List<Expr> conditions) {}
+
+    LookupPlanner(PhysicalPlanner planner, Cancellation cancellation) {
+        this.planner = planner;
+        this.rules = new LogicalRules(cancellation);
+    }
+
+    int variable(RelNode inner) {
+        return variables.computeIfAbsent(inner, rel -> rel.getCluster().createCorrel().getId());
+    }
+
+    /** Returns whether a relation is part of the inner input of a lookup, and is restricted by its outer row. */
+    boolean isSearched(RelNode rel) {
+        return !variables.isEmpty() && Rels.contains(rel, this::isVariable);
+    }
+
+    private boolean isVariable(Expr expr) {
+        return expr instanceof CorrelationRef reference && variables.containsValue(reference.correlationId());
+    }
+
+    /** Returns the rows of one join input that match the row of the other input in its {@link #variable}. */
+    RelNode matches(Join join, boolean ofLeft, JoinKind kind) {
+        RelNode inner = join.getInput(ofLeft ? 0 : 1);
+        int leftWidth = Rels.width(join.getLeft());
+        Expr condition = Exprs.replaceColumns(Rexes.toExpr(join.getCondition()), column -> {
+            boolean right = column.index() >= leftWidth;
+            int index = right ? column.index() - leftWidth : column.index();
+            return right == ofLeft
+                    ? new CorrelationRef(variable(inner), index, column.type(), true)
+                    : new ColumnRef(index, column.type(), true);
+        });
+        return kind == JoinKind.NULL_AWARE_ANTI
+                ? equalOrNull(inner, Exprs.children(condition).get(0))
+                : search(inner, Exprs.conjuncts(condition));
+    }
+
+    /** Returns a relation that has rows if an equality is TRUE or NULL for some inner row. */
+    private RelNode equalOrNull(RelNode inner, Expr equality) {
+        List<Expr> operands = Exprs.children(equality);
+        int column = operands.get(0) instanceof ColumnRef ? 0 : 1;
+        Expr innerIsNull = Call.of(Intrinsic.IS_NULL, SqlType.BOOLEAN, operands.get(column));
+        Expr outerIsNull = Call.of(Intrinsic.IS_NULL, SqlType.BOOLEAN, operands.get(1 - column));
+        return LogicalUnion.create(
+                List.of(
+                        search(inner, List.of(Logical.or(List.of(equality, innerIsNull)))),
+                        Rels.filter(Rels.limit(inner, 1), outerIsNull)),
+                true);
+    }
+
+    /** Filters a relation, and pushes the conditions that cannot fail as far down as possible. */
+    private RelNode search(RelNode rel, List<Expr> conditions) {
+        return searches.computeIfAbsent(new Search(rel, conditions), unused -> {
+            if (JoinPlanner.isSearchable(rel)) {
+                return Rels.filter(rel, Logical.and(conditions));
+            }
+            List<Expr> safe = new ArrayList<>();
+            List<Expr> others = new ArrayList<>();
+            conditions.forEach(condition -> (Rels.canFail(condition) ? others : safe).add(condition));
+            return Rels.filter(rules.apply(Rels.filter(rel, Logical.and(safe))), Logical.and(others));
+        });
+    }
+
+    /**
+     * Returns a join input with the conditions that its keys inherit from the other input: {@code a = b AND a = 1} implies
+     * {@code b = 1}. They are added only now, because they would distort row estimates and slow down a lookup.
+     */
+    RelNode restricted(Join join, boolean left) {
+        return restrictedInputs
+                .computeIfAbsent(join, unused -> List.of(restrict(join, true), restrict(join, false)))
+                .get(left ? 0 : 1);
+    }
+
+    private RelNode restrict(Join join, boolean left) {
+        RelNode target = join.getInput(left ? 0 : 1);
+        JoinRelType type = join.getJoinType();
+        if (left ? type.generatesNullsOnRight() || type == JoinRelType.ANTI : type.generatesNullsOnLeft()) {
+            return target;
+        }
+        Set<Expr> inherited = new LinkedHashSet<>();
+        for (ColumnFacts.Equality key : ColumnFacts.equalities(join)) {
+            if (key.isTransitive()) {
+                Expr column = new ColumnRef(left ? key.left() : key.right(), left ? key.leftType() : key.rightType(), true);
+                Set<Expr> tests = ColumnFacts.comparisons(join.getInput(left ? 1 : 0), left ? key.right() : key.left(), column);
+                if (!tests.isEmpty()) {
+                    tests.removeAll(ColumnFacts.comparisons(target, left ? key.left() : key.right(), column));
+                    inherited.addAll(tests);
+                }
+            }
+        }
+        return inherited.isEmpty() || !Rels.isRepeatable(target) ? target : search(target, List.copyOf(inherited));
+    }
+
+    /**
+     * Returns a plan with a {@link HashLookup} if a filter in a subquery compares a column with an outer value, and
+     * the given plan has no index for that.
+     */
+    Candidate withHashTable(RelNode rel, RequiredProperties required, Candidate plain) {
+        RelNode top = rel instanceof Project ? rel.getInput(0) : rel;
+        if (!(top instanceof Filter filter) || (top != rel && !(filter.getInput() instanceof TableScan))) {
+            return plain;
+        }
+        List<Integer> columns = new ArrayList<>();
+        List<Expr> values = new ArrayList<>();
+        List<Expr> invariant = new ArrayList<>();
+        List<Expr> remaining = new ArrayList<>();
+        for (Expr conjunct : Rels.conjuncts(filter.getCondition())) {
+            addKey(conjunct, columns, values);
+            (Exprs.contains(conjunct, LookupPlanner::varies) || Rels.canFail(conjunct) ? remaining : invariant).add(conjunct);
+        }
+        RelNode source = filter.getInput();
+        if (columns.isEmpty() || !Rels.isRepeatable(rel) || Rels.contains(source, LookupPlanner::varies)) {
+            return plain;
+        }
+        List<Expr> outputs = rel instanceof Project project ? Rexes.toExpr(project.getProjects()) : Rels.columns(rel);
+        ImmutableBitSet used = Rexes.inputFields(Rexes.toRex(outputs)).union(Rexes.inputFields(Rexes.toRex(remaining)));
+        RelNode stored = Rels.select(Rels.filter(source, Logical.and(invariant)), IntStream.of(used.toArray()));
+        Candidate all = planner.plan(stored, RequiredProperties.NONE);
+        if (all.rows() < MIN_HASHED_ROWS || 2 * planner.projections().plan(rel, RequiredProperties.NONE).cost() < all.cost()) {
+            return plain;
+        }
+        double rows = Math.max(1, all.rows() / planner.estimator().sampledDistinct(source, columns.get(0)));
+        List<Integer> keys = columns.stream().map(used::indexOf).toList();
+        RelNode lookup = new OperatorRel(
+                rel.getCluster(),
+                List.of(stored),
+                stored.getRowType(),
+                values,
+                true,
+                inputs -> new HashLookup(inputs.get(0), keys, ExprCompiler.compileAll(values), rows));
+        outputs.replaceAll(output -> Exprs.remapColumns(output, used::indexOf));
+        return planner.plan(
+                Rels.project(Rels.filter(lookup, Exprs.remapColumns(Logical.and(remaining), used::indexOf)), outputs),
+                required);
+    }
+
+    /** Records a condition that compares a column with an outer value. A join has its own hash table. */
+    private void addKey(Expr condition, List<Integer> columns, List<Expr> values) {
+        if (condition instanceof Call call && call.function() == Intrinsic.EQUAL) {
+            for (int side = 0; side < 2; side++) {
+                if (call.arguments().get(side) instanceof ColumnRef column
+                        && call.arguments().get(1 - side) instanceof CorrelationRef value
+                        && !isVariable(value)) {
+                    columns.add(column.index());
+                    values.add(value);
+                }
+            }
+        }
+    }
+
+    /** Returns whether one node of an expression can have another value each time its query runs. */
+    private static boolean varies(Expr expr) {
+        return expr instanceof CorrelationRef
+                || (expr instanceof Subquery subquery && subquery.body().hasHiddenInputs());
+    }
+}

@@ -1,0 +1,269 @@
+package org.tarndb.planner.optimizer.rewrite;
+
+import java.util.function.Consumer;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.tarndb.planner.algebra.CatalogTable;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.algebra.TypeMapping;
+import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.expr.AnyElement;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The derivation of what holds for the columns of a relation: unique keys and comparisons with constants. Calcite's
+ * metadata is not used, because it assumes that equality is transitive across types and that no condition can fail.
+ */
+public final class ColumnFacts {
+    /** A join can ask its inputs several questions, so the search is cut off. It then proves less. */
+    private static final int MAX_STEPS = 256;
+
+    private static final Set<Object> COMPARISONS = Set.of(
+            Intrinsic.EQUAL, Intrinsic.LESS, Intrinsic.LESS_OR_EQUAL, Intrinsic.GREATER, Intrinsic.GREATER_OR_EQUAL);
+
+    private int steps;
+
+    private ColumnFacts() {}
+
+    /** An equality between a column of each join input, numbered within that input. */
+    public record Equality(int left, SqlType leftType, int right, SqlType rightType) {
+        /** Returns whether equal values of the two columns compare alike with any other value. */
+        public boolean isTransitive() {
+            return leftType.unconstrained().equals(rightType.unconstrained())
+                    || (leftType.kind().isInteger() && rightType.kind().isInteger());
+        }
+    }
+
+    public static List<Equality> equalities(Join join) {
+        int leftWidth = Rels.width(join.getLeft());
+        List<Equality> equalities = new ArrayList<>();
+        for (RexNode conjunct : RelOptUtil.conjunctions(join.getCondition())) {
+            if (conjunct.isA(SqlKind.EQUALS)
+                    && ((RexCall) conjunct).getOperands().get(0) instanceof RexInputRef a
+                    && ((RexCall) conjunct).getOperands().get(1) instanceof RexInputRef b
+                    && (a.getIndex() < leftWidth) != (b.getIndex() < leftWidth)) {
+                RexInputRef left = a.getIndex() < leftWidth ? a : b;
+                RexInputRef right = a.getIndex() < leftWidth ? b : a;
+                equalities.add(new Equality(
+                        left.getIndex(),
+                        TypeMapping.fromCalcite(left.getType()),
+                        right.getIndex() - leftWidth,
+                        TypeMapping.fromCalcite(right.getType())));
+            }
+        }
+        return equalities;
+    }
+
+    /** Returns whether no two rows have the same values in some columns. NULLs count as the same. */
+    public static boolean isUnique(RelNode rel, ImmutableBitSet columns) {
+        return new ColumnFacts().isUnique(rel, columns, ImmutableBitSet.of());
+    }
+
+    /** Returns whether each left row of a join has at most one match. */
+    static boolean hasSingleMatches(Join join) {
+        ImmutableBitSet keys = matchedColumns(join, true);
+        return new ColumnFacts().isUnique(join.getRight(), keys, keys);
+    }
+
+    /** Returns the columns of one join input that have a single value in the matches of any row of the other. */
+    private static ImmutableBitSet matchedColumns(Join join, boolean right) {
+        return ImmutableBitSet.of(equalities(join).stream()
+                .filter(key -> right
+                        ? KeyBounds.isSearchable(key.rightType, key.leftType)
+                        : KeyBounds.isSearchable(key.leftType, key.rightType))
+                .map(key -> right ? key.right : key.left)
+                .toList());
+    }
+
+    /** Tests for uniqueness among the rows without a NULL in the {@code notNull} columns. */
+    private boolean isUnique(RelNode rel, ImmutableBitSet columns, ImmutableBitSet notNull) {
+        if (++steps > MAX_STEPS) {
+            return false;
+        }
+        if (rel instanceof TableScan scan) {
+            CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
+            return table != null && hasKey(table.table(), columns, notNull);
+        }
+        if (rel instanceof Filter filter) {
+            ImmutableBitSet fixed = ImmutableBitSet.of(Rels.conjuncts(filter.getCondition()).stream()
+                    .map(ColumnFacts::fixedColumn)
+                    .filter(column -> column >= 0)
+                    .toList());
+            return isUnique(filter.getInput(), columns.union(fixed), notNull.union(fixed));
+        }
+        if (rel instanceof Project project) {
+            return isUnique(project.getInput(), sources(project, columns), sources(project, notNull));
+        }
+        if (rel instanceof Sort sort) {
+            return (sort.fetch != null && Rels.constantCount(sort.fetch) == 1)
+                    || isUnique(sort.getInput(), columns, notNull);
+        }
+        if (rel instanceof Aggregate aggregate) {
+            return columns.contains(ImmutableBitSet.range(aggregate.getGroupCount()));
+        }
+        return rel instanceof Join join && isUniqueJoin(join, columns, notNull);
+    }
+
+    private boolean isUniqueJoin(Join join, ImmutableBitSet columns, ImmutableBitSet notNull) {
+        if (!join.getJoinType().projectsRight()) {
+            return isUnique(join.getLeft(), columns, notNull);
+        }
+        int width = Rels.width(join.getLeft());
+        ImmutableBitSet left = columns.get(0, width);
+        ImmutableBitSet right = columns.except(left).shift(-width);
+        ImmutableBitSet rightKeys = matchedColumns(join, true);
+        if (!join.getJoinType().generatesNullsOnLeft()
+                && isUnique(join.getRight(), right.union(rightKeys), rightKeys)
+                && isUnique(join.getLeft(), left, notNull.get(0, width))) {
+            return true;
+        }
+        ImmutableBitSet leftKeys = matchedColumns(join, false);
+        return !join.getJoinType().generatesNullsOnRight()
+                && isUnique(join.getRight(), right, ImmutableBitSet.of())
+                && isUnique(join.getLeft(), left.union(leftKeys), leftKeys);
+    }
+
+    private static boolean hasKey(TableDef table, ImmutableBitSet columns, ImmutableBitSet notNull) {
+        if (table.hasPrimaryKey() && table.primaryKey().stream().allMatch(columns::get)) {
+            return true;
+        }
+        for (IndexDef index : table.indexes()) {
+            if (index.unique()
+                    && index.coversAllRows()
+                    && index.columns().stream()
+                            .allMatch(part -> !part.isExpression()
+                                    && columns.get(part.ordinal())
+                                    && (notNull.get(part.ordinal())
+                                            || !table.columns().get(part.ordinal()).nullable()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the input columns that a projection passes on as the given outputs. */
+    private static ImmutableBitSet sources(Project project, ImmutableBitSet outputs) {
+        return Rexes.inputFields(outputs.asList().stream()
+                .map(project.getProjects()::get)
+                .filter(RexInputRef.class::isInstance)
+                .toList());
+    }
+
+    /** Returns the column that a condition restricts to one value, or -1. */
+    private static int fixedColumn(Expr condition) {
+        if (condition instanceof Call call && call.function() == Intrinsic.EQUAL) {
+            for (int side = 0; side < 2; side++) {
+                Expr value = call.arguments().get(1 - side);
+                if (call.arguments().get(side) instanceof ColumnRef column
+                        && !Exprs.usesColumns(value)
+                        && !Exprs.isVolatile(value)
+                        && KeyBounds.isSearchable(column.type(), value.type())) {
+                    return column.index();
+                }
+            }
+        }
+        return -1;
+    }
+
+    /** Returns whether a column has the same value in all rows. */
+    static boolean isConstant(RelNode rel, int column) {
+        return comparisons(rel, column, Rels.columns(rel).get(column)).stream().anyMatch(test -> fixedColumn(test) >= 0);
+    }
+
+    /**
+     * Returns comparisons with constants that are TRUE for a column in all rows, cannot fail, and hold for any equal value.
+     *
+     * @param operand the expression that replaces the column in the results
+     */
+    public static Set<Expr> comparisons(RelNode rel, int column, Expr operand) {
+        Set<Expr> found = new LinkedHashSet<>();
+        new ColumnFacts().collect(rel, column, test -> found.add(Exprs.replaceColumns(test, unused -> operand)));
+        return found;
+    }
+
+    private void collect(RelNode rel, int column, Consumer<Expr> found) {
+        if (++steps > MAX_STEPS) {
+            return;
+        }
+        if (rel instanceof Filter filter) {
+            for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
+                if (Rexes.inputFields(List.of(conjunct)).equals(ImmutableBitSet.of(column))) {
+                    Expr test = Rexes.toExpr(conjunct);
+                    if (isComparison(test) && !Rels.canFail(test)) {
+                        found.accept(test);
+                    }
+                }
+            }
+            collect(filter.getInput(), column, found);
+        } else if (rel instanceof Project project && project.getProjects().get(column) instanceof RexInputRef input) {
+            collect(project.getInput(), input.getIndex(), found);
+        } else if (rel instanceof Aggregate aggregate && column < aggregate.getGroupCount()) {
+            collect(aggregate.getInput(), aggregate.getGroupSet().nth(column), found);
+        } else if (rel instanceof Join join) {
+            collectFromJoin(join, column, found);
+        } else if (rel instanceof Sort
+                || (rel instanceof Correlate && column < Rels.width(rel.getInput(0)))
+                || (rel instanceof OperatorRel operator && operator.isRepeatable() && operator.partition().get(column))) {
+            collect(rel.getInput(0), column, found);
+        }
+    }
+
+    private void collectFromJoin(Join join, int column, Consumer<Expr> found) {
+        JoinRelType joinType = join.getJoinType();
+        int width = Rels.width(join.getLeft());
+        if (column < width ? joinType.generatesNullsOnLeft() : joinType.generatesNullsOnRight()) {
+            return;
+        }
+        collect(column < width ? join.getLeft() : join.getRight(), column < width ? column : column - width, found);
+        if (joinType == JoinRelType.INNER) {
+            for (Equality key : equalities(join)) {
+                if (key.left == column && key.isTransitive()) {
+                    collect(join.getRight(), key.right, found);
+                } else if (key.right == column - width && key.isTransitive()) {
+                    collect(join.getLeft(), key.left, found);
+                }
+            }
+        }
+    }
+
+    /** Returns whether a condition uses its column only as an operand of comparisons that an index can search for. */
+    private static boolean isComparison(Expr test) {
+        List<Expr> operands = Exprs.children(test);
+        if (test instanceof Logical) {
+            return operands.stream().allMatch(ColumnFacts::isComparison);
+        }
+        boolean compares = test instanceof Call call
+                ? COMPARISONS.contains(call.function())
+                : test instanceof InSet || test instanceof AnyElement;
+        return compares
+                && operands.stream().anyMatch(ColumnRef.class::isInstance)
+                && operands.stream().allMatch(operand -> operand instanceof ColumnRef || !Exprs.usesColumns(operand));
+    }
+}

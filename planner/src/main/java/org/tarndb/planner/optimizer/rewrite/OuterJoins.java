@@ -1,0 +1,89 @@
+package org.tarndb.planner.optimizer.rewrite;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.optimizer.predicate.ImplicationProver;
+
+/**
+ * A rewrite that makes an outer join inner if a condition above it rejects the rows that it extends with NULLs. Calcite's
+ * rule does this only for a filter directly above the join, and not for IN lists or the conditions of other joins.
+ */
+public final class OuterJoins {
+    private OuterJoins() {}
+
+    /** Returns the same object if no join changes. */
+    public static RelNode reduce(RelNode rel) {
+        return hasOuterJoin(rel) ? reduce(rel, ImmutableBitSet.of()) : rel;
+    }
+
+    private static boolean hasOuterJoin(RelNode rel) {
+        return (rel instanceof Join join && join.getJoinType().isOuterJoin())
+                || rel.getInputs().stream().anyMatch(OuterJoins::hasOuterJoin);
+    }
+
+    /** Rewrites a relation whose consumers ignore the rows with a NULL in any of the {@code required} columns. */
+    private static RelNode reduce(RelNode rel, ImmutableBitSet required) {
+        if (rel instanceof Join join && !Rels.isVolatile(join)) {
+            return reduceJoin(join, required);
+        }
+        ImmutableBitSet.Builder below = ImmutableBitSet.builder();
+        if (rel instanceof Filter filter && !Rels.isVolatile(filter)) {
+            below.addAll(required).addAll(rejectedNulls(filter.getCondition()));
+        } else if (rel instanceof Project project && !Rels.isVolatile(project)) {
+            for (int column : required) {
+                if (project.getProjects().get(column) instanceof RexInputRef input) {
+                    below.set(input.getIndex());
+                }
+            }
+        }
+        ImmutableBitSet columns = below.build();
+        return Rels.mapInputs(rel, input -> reduce(input, columns));
+    }
+
+    private static RelNode reduceJoin(Join join, ImmutableBitSet required) {
+        int leftWidth = Rels.width(join.getLeft());
+        ImmutableBitSet leftColumns = ImmutableBitSet.range(leftWidth);
+        JoinRelType type = join.getJoinType();
+        if (type.generatesNullsOnLeft() && required.intersects(leftColumns)) {
+            type = type.cancelNullsOnLeft();
+        }
+        if (type.generatesNullsOnRight() && required.length() > leftWidth) {
+            type = type.cancelNullsOnRight();
+        }
+        ImmutableBitSet forMatch = required.union(rejectedNulls(join.getCondition()));
+        boolean keepsLeft = type.generatesNullsOnRight() || type == JoinRelType.ANTI;
+        RelNode left = reduce(join.getLeft(), (keepsLeft ? required : forMatch).intersect(leftColumns));
+        RelNode right = reduce(
+                join.getRight(),
+                (type.generatesNullsOnLeft() ? required : forMatch).except(leftColumns).shift(-leftWidth));
+        return type == join.getJoinType() && left == join.getLeft() && right == join.getRight()
+                ? join
+                : Rels.join(left, right, join.getCondition(), type);
+    }
+
+    private static ImmutableBitSet rejectedNulls(RexNode node) {
+        Expr condition = Rexes.toExpr(node);
+        ImmutableBitSet.Builder columns = ImmutableBitSet.builder();
+        for (Expr conjunct : Exprs.conjuncts(condition)) {
+            Set<ColumnRef> used = new HashSet<>();
+            Exprs.forEach(conjunct, part -> {
+                if (part instanceof ColumnRef column && used.add(column) && ImplicationProver.rejectsNull(conjunct, column)) {
+                    columns.set(column.index());
+                }
+            });
+        }
+        return columns.build();
+    }
+}
