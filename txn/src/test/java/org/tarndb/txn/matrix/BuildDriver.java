@@ -3,6 +3,7 @@ package org.tarndb.txn.matrix;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.job.JobPauses;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +33,13 @@ final class BuildDriver {
         this.simulation = simulation;
         this.setup = setup;
         this.db = simulation.db();
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         manualBuild = new ManualBuild(db, Simulation.INDEX, options);
         model = new ModelBuild(simulation.pipeline(), setup.kind(), setup.unique(), setup.stepRows());
     }
 
     private Actor thread() {
-        return db.scheduler.background("tarn-build");
+        return db.scheduler.background("tarn-job");
     }
 
     void register() {
@@ -110,14 +111,14 @@ final class BuildDriver {
 
     void pause() {
         ifActive(build -> {
-            build.pause();
+            JobPauses.pause(build);
             model.pause();
         });
     }
 
     void resume() {
         ifActive(build -> {
-            build.resume();
+            JobPauses.resume(build);
             model.resume();
         });
     }
