@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer;
 
+import org.apache.calcite.rex.RexNode;
 import org.tarndb.storage.error.Cancellation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -151,19 +152,19 @@ final class LookupPlanner {
      * the given plan has no index for that.
      */
     Candidate withHashTable(RelNode rel, RequiredProperties required, Candidate plain) {
-        RelNode top = rel instanceof Project ? rel.getInput(0) : rel;
-        if (!(top instanceof Filter filter) || (top != rel && !(filter.getInput() instanceof TableScan))) {
+        List<RexNode> conjuncts = new ArrayList<>();
+        RelNode source = ProjectFilterPlanner.collectFilters(rel instanceof Project ? rel.getInput(0) : rel, conjuncts);
+        if (rel instanceof Project && !(source instanceof TableScan)) {
             return plain;
         }
         List<Integer> columns = new ArrayList<>();
         List<Expr> values = new ArrayList<>();
         List<Expr> invariant = new ArrayList<>();
         List<Expr> remaining = new ArrayList<>();
-        for (Expr conjunct : Rels.conjuncts(filter.getCondition())) {
+        for (Expr conjunct : Rexes.toExpr(conjuncts)) {
             addKey(conjunct, columns, values);
             (Exprs.contains(conjunct, LookupPlanner::varies) || Rels.canFail(conjunct) ? remaining : invariant).add(conjunct);
         }
-        RelNode source = filter.getInput();
         if (columns.isEmpty() || !Rels.isRepeatable(rel) || Rels.contains(source, LookupPlanner::varies)) {
             return plain;
         }
@@ -193,9 +194,10 @@ final class LookupPlanner {
     private void addKey(Expr condition, List<Integer> columns, List<Expr> values) {
         if (condition instanceof Call call && call.function() == Intrinsic.EQUAL) {
             for (int side = 0; side < 2; side++) {
+                Expr value = call.arguments().get(1 - side);
                 if (call.arguments().get(side) instanceof ColumnRef column
-                        && call.arguments().get(1 - side) instanceof CorrelationRef value
-                        && !isVariable(value)) {
+                        && Exprs.contains(value, CorrelationRef.class::isInstance)
+                        && !Exprs.contains(value, part -> part instanceof ColumnRef || part instanceof Subquery || isVariable(part))) {
                     columns.add(column.index());
                     values.add(value);
                 }

@@ -55,7 +55,7 @@ final class ProjectFilterPlanner {
     }
 
     /** Collects the conjuncts of consecutive filters and returns the first node that is not a filter. */
-    private static RelNode collectFilters(RelNode rel, List<RexNode> conjuncts) {
+    static RelNode collectFilters(RelNode rel, List<RexNode> conjuncts) {
         RelNode node = rel;
         while (node instanceof org.apache.calcite.rel.core.Filter filter) {
             conjuncts.addAll(0, RelOptUtil.conjunctions(filter.getCondition()));

@@ -18,8 +18,10 @@ import org.tarndb.storage.type.SqlType;
  * @param perRow the aggregation for the left row in the correlation variable, with the same columns as the groups
  */
 public record GroupJoin(HashJoin join, Plan perRow, int correlationId) implements Plan {
-    /** The SQLSTATEs that the values of a row can cause. */
-    private static final String VALUE_ERRORS = "(0A|2[12]|3[89F]|42|54)...";
+    /** Returns whether the values of a row can cause an error. */
+    static boolean isValueError(TarnException error) {
+        return error.code().sqlState().matches("(0A|2[12]|3[89F]|42|54)...");
+    }
 
     @Override
     public List<Plan> inputs() {
@@ -59,7 +61,7 @@ public record GroupJoin(HashJoin join, Plan perRow, int correlationId) implement
                 try (Operator source = join.right().open(context)) {
                     groups.addAll(source);
                 } catch (TarnException e) {
-                    if (!e.code().sqlState().matches(VALUE_ERRORS)) {
+                    if (!isValueError(e)) {
                         throw e;
                     }
                     return new Correlate(join.left(), perRow, JoinKind.LEFT, correlationId, estimatedRows())

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.join;
 
+import org.tarndb.storage.error.TarnException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,21 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
     @Override
     public Operator createOperator(ExecutionContext context) {
         Index index = context.shared(this, Index.class, () -> new Index(this, context));
-        return index.runs++ == 0 ? input.open(context) : new Search(this, index, context);
+        ColumnVector[] key = index.runs++ == 0 ? null : key(index.table, context);
+        return key == null ? input.open(context) : new Search(index, key);
+    }
+
+    /** Returns null if a value fails. The filter then raises the error, unless no row reaches the comparison. */
+    private ColumnVector @Nullable [] key(JoinTable table, ExecutionContext context) {
+        Batch row = Batch.of(new ColumnVector[0], 1);
+        try {
+            return table.leftKeys(row.withColumns(CompiledExpr.evaluateAll(values, row, context)));
+        } catch (TarnException e) {
+            if (!GroupJoin.isValueError(e)) {
+                throw e;
+            }
+            return null;
+        }
     }
 
     /** The state that the runs share. */
@@ -92,11 +107,10 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
         /** The input rows that follow those in the table, or null until they are needed. */
         private @Nullable BatchCursor rest;
 
-        Search(HashLookup plan, Index index, ExecutionContext context) {
-            Batch row = Batch.of(new ColumnVector[0], 1);
+        Search(Index index, ColumnVector[] key) {
             this.index = index;
-            this.key = index.table.leftKeys(row.withColumns(CompiledExpr.evaluateAll(plan.values, row, context)));
-            this.output = new BatchBuilder(plan.outputTypes());
+            this.key = key;
+            this.output = new BatchBuilder(index.input.outputTypes());
         }
 
         @Override

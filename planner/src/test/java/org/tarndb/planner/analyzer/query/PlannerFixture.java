@@ -50,6 +50,9 @@ final class PlannerFixture implements AutoCloseable {
     final SessionMemory memory = database.newSessionMemory();
     private final InformationSchema systemViews = new InformationSchema(database);
 
+    /** The number of table rows and index entries that queries have read. */
+    long rowsRead;
+
     /** The operators of a statement and its metadata. */
     record Planned(Plan plan, List<ResultColumn> columns, List<SqlType> parameterTypes) {}
 
@@ -120,6 +123,7 @@ final class PlannerFixture implements AutoCloseable {
                 new SessionInfo("TESTER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
                 Entropy.system(),
                 PlanRunner.CURRENT);
+        context.setReadListener(count -> rowsRead += count);
         List<List<@Nullable Object>> result = new ArrayList<>();
         try (Rows rows = new PlanRows(query.plan(), query.columns(), context)) {
             while (rows.next()) {
