@@ -1,8 +1,5 @@
 package org.tarndb.planner.algebra;
 
-import org.tarndb.planner.exec.sort.SortKey;
-import org.jspecify.annotations.Nullable;
-import org.apache.calcite.util.ImmutableBitSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -14,7 +11,10 @@ import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.type.SqlType;
 
@@ -159,7 +159,8 @@ public final class OperatorRel extends AbstractRelNode {
 
     @Override
     public OperatorRel copy(RelTraitSet traits, List<RelNode> newInputs) {
-        OperatorRel copy = new OperatorRel(getCluster(), newInputs, getRowType(), expressions, streaming, implementation);
+        OperatorRel copy =
+                new OperatorRel(getCluster(), newInputs, getRowType(), expressions, streaming, implementation);
         copy.partition = partition;
         copy.readColumns = readColumns;
         copy.numbering = numbering;

@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec;
 
-import java.util.function.IntFunction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
@@ -212,7 +212,8 @@ public final class ExecutionContext implements PooledContext {
 
     @Override
     public @Nullable Object correlation(int correlationId, int index) {
-        IntFunction<@Nullable Object> row = bindings.correlations == null ? null : bindings.correlations.get(correlationId);
+        IntFunction<@Nullable Object> row =
+                bindings.correlations == null ? null : bindings.correlations.get(correlationId);
         if (row == null) {
             throw TarnException.internal("correlation variable " + correlationId + " is not bound");
         }

@@ -1,11 +1,8 @@
 package org.tarndb.planner.optimizer;
 
-import org.tarndb.storage.type.TypeKind;
-import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
@@ -26,13 +23,12 @@ import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
 import org.tarndb.planner.exec.sort.SortKey;
-import org.tarndb.planner.expr.ColumnRef;
-import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.Decorrelator;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The planner for joins. It compares hash joins and lookup (index nested loop) joins in both directions, and considers a plain
@@ -110,7 +106,10 @@ final class JoinPlanner {
 
     /** IS NULL does not show whether a comparison of rows is NULL. */
     private static boolean hasRowKey(Request request) {
-        return Rels.types(request.join.getLeft()).get(request.condition.keys().get(0).left()).kind() == TypeKind.ROW;
+        return Rels.types(request.join.getLeft())
+                        .get(request.condition.keys().get(0).left())
+                        .kind()
+                == TypeKind.ROW;
     }
 
     private Candidate groupJoin(Request request, Fallback fallback) {
@@ -182,7 +181,8 @@ final class JoinPlanner {
                         outer.plan(), inner.plan(), kind, keys, residual(request, swap), rows(request, outer, kind))
                 .withOrder(request.required.hasOrder() && outer.ordered());
         double probes = outer.rows() * request.fractionRead(outer);
-        double cost = Cost.REOPEN + outer.cost()
+        double cost = Cost.REOPEN
+                + outer.cost()
                 + inner.cost()
                 + inner.rows() * Cost.HASH_INSERT
                 + probes * Cost.HASH_PROBE
@@ -197,7 +197,8 @@ final class JoinPlanner {
         Plan plan = NestedLoopJoin.of(
                         outer.plan(), inner.plan(), kind, residual(request, false), rows(request, outer, kind))
                 .withOrder(request.required.hasOrder() && outer.ordered());
-        double cost = Cost.REOPEN + outer.cost()
+        double cost = Cost.REOPEN
+                + outer.cost()
                 + inner.cost()
                 + inner.rows()
                 + outer.rows() * request.fractionRead(outer) * Math.max(1, inner.rows()) * Cost.PAIR;
@@ -232,7 +233,10 @@ final class JoinPlanner {
 
     private RequiredProperties inputProperties(RelNode input, List<SortKey> order, double fractionRead) {
         return new RequiredProperties(
-                order, fractionRead == 1 ? Double.POSITIVE_INFINITY : planner.estimator().rows(input) * fractionRead);
+                order,
+                fractionRead == 1
+                        ? Double.POSITIVE_INFINITY
+                        : planner.estimator().rows(input) * fractionRead);
     }
 
     /** Returns the leading sort keys that belong to one input, in terms of its columns. */
@@ -280,9 +284,11 @@ final class JoinPlanner {
         List<SortKey> outerOrder = keysOfSide(request, swap, order);
         List<SortKey> innerOrder = keysOfSide(request, !swap, order.subList(outerOrder.size(), order.size()));
         if (outerOrder.size() + innerOrder.size() < order.size()
-                || (!innerOrder.isEmpty() && !ColumnFacts.isUnique(
-                        side(request, swap),
-                        ImmutableBitSet.of(outerOrder.stream().map(SortKey::column).toList())))) {
+                || (!innerOrder.isEmpty()
+                        && !ColumnFacts.isUnique(
+                                side(request, swap),
+                                ImmutableBitSet.of(
+                                        outerOrder.stream().map(SortKey::column).toList())))) {
             innerOrder = List.of();
         }
         Candidate outer = planOuter(request, swap, order.subList(0, order.size() - innerOrder.size()));
@@ -305,7 +311,8 @@ final class JoinPlanner {
                 kind == JoinKind.NULL_AWARE_ANTI ? JoinKind.ANTI : kind,
                 lookups.variable(request.join.getInput(swap ? 0 : 1)),
                 rows(request, outer, kind));
-        double cost = outer.cost() + runs(outer, request.fractionRead(outer)) * (reopenCost(matches.plan()) + matches.cost());
+        double cost =
+                outer.cost() + runs(outer, request.fractionRead(outer)) * (reopenCost(matches.plan()) + matches.cost());
         candidates.add(finish(request, swap, plan, cost, outer.ordered()));
     }
 
@@ -315,10 +322,13 @@ final class JoinPlanner {
 
     /** Returns the cost of opening a plan. The cost of a correlated join already covers its right input. */
     private static double reopenCost(Plan plan) {
-        if (plan instanceof org.tarndb.planner.exec.join.Correlate || plan instanceof org.tarndb.planner.exec.Project || plan instanceof org.tarndb.planner.exec.Filter) {
+        if (plan instanceof org.tarndb.planner.exec.join.Correlate
+                || plan instanceof org.tarndb.planner.exec.Project
+                || plan instanceof org.tarndb.planner.exec.Filter) {
             return reopenCost(plan.inputs().get(0));
         }
-        return Cost.REOPEN + plan.inputs().stream().mapToDouble(JoinPlanner::reopenCost).sum();
+        return Cost.REOPEN
+                + plan.inputs().stream().mapToDouble(JoinPlanner::reopenCost).sum();
     }
 
     /**
@@ -332,10 +342,14 @@ final class JoinPlanner {
             return true;
         }
         double best = ProjectFilterPlanner.costWithSort(cheapest(candidates, request.required), request.required);
-        double estimate = countLeaves(inner) * (runs * Cost.REOPEN + Math.min(request.rows, request.required.rows()) * Cost.SEEK);
+        double estimate =
+                countLeaves(inner) * (runs * Cost.REOPEN + Math.min(request.rows, request.required.rows()) * Cost.SEEK);
         int offset = left ? 0 : request.leftFields();
         return best > Math.max(MIN_NESTED_LOOKUP_COST, estimate)
-                && Rexes.inputFields(List.of(request.join.getCondition())).get(offset, offset + Rels.width(inner)).asList().stream()
+                && Rexes.inputFields(List.of(request.join.getCondition()))
+                        .get(offset, offset + Rels.width(inner))
+                        .asList()
+                        .stream()
                         .anyMatch(field -> planner.estimator().isIndexed(inner, field - offset))
                 && Rels.isRepeatable(inner)
                 && !Rels.isVolatile(request.join)
@@ -343,7 +357,8 @@ final class JoinPlanner {
     }
 
     private static int countLeaves(RelNode rel) {
-        return Math.max(1, rel.getInputs().stream().mapToInt(JoinPlanner::countLeaves).sum());
+        return Math.max(
+                1, rel.getInputs().stream().mapToInt(JoinPlanner::countLeaves).sum());
     }
 
     /** Returns whether a relation is a table that can be searched repeatedly with the same results. */

@@ -1,7 +1,5 @@
 package org.tarndb.planner.optimizer;
 
-import org.apache.calcite.rex.RexNode;
-import org.tarndb.storage.error.Cancellation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -11,12 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
@@ -34,6 +32,7 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -63,7 +62,8 @@ final class LookupPlanner {
     }
 
     int variable(RelNode inner) {
-        return variables.computeIfAbsent(inner, rel -> rel.getCluster().createCorrel().getId());
+        return variables.computeIfAbsent(
+                inner, rel -> rel.getCluster().createCorrel().getId());
     }
 
     /** Returns whether a relation is part of the inner input of a lookup, and is restricted by its outer row. */
@@ -136,8 +136,10 @@ final class LookupPlanner {
         Set<Expr> inherited = new LinkedHashSet<>();
         for (ColumnFacts.Equality key : ColumnFacts.equalities(join)) {
             if (key.isTransitive()) {
-                Expr column = new ColumnRef(left ? key.left() : key.right(), left ? key.leftType() : key.rightType(), true);
-                Set<Expr> tests = ColumnFacts.comparisons(join.getInput(left ? 1 : 0), left ? key.right() : key.left(), column);
+                Expr column =
+                        new ColumnRef(left ? key.left() : key.right(), left ? key.leftType() : key.rightType(), true);
+                Set<Expr> tests =
+                        ColumnFacts.comparisons(join.getInput(left ? 1 : 0), left ? key.right() : key.left(), column);
                 if (!tests.isEmpty()) {
                     tests.removeAll(ColumnFacts.comparisons(target, left ? key.left() : key.right(), column));
                     inherited.addAll(tests);
@@ -163,7 +165,8 @@ final class LookupPlanner {
         List<Expr> remaining = new ArrayList<>();
         for (Expr conjunct : Rexes.toExpr(conjuncts)) {
             addKey(conjunct, columns, values);
-            (Exprs.contains(conjunct, LookupPlanner::varies) || Rels.canFail(conjunct) ? remaining : invariant).add(conjunct);
+            (Exprs.contains(conjunct, LookupPlanner::varies) || Rels.canFail(conjunct) ? remaining : invariant)
+                    .add(conjunct);
         }
         if (columns.isEmpty() || !Rels.isRepeatable(rel) || Rels.contains(source, LookupPlanner::varies)) {
             return plain;
@@ -172,7 +175,8 @@ final class LookupPlanner {
         ImmutableBitSet used = Rexes.inputFields(Rexes.toRex(outputs)).union(Rexes.inputFields(Rexes.toRex(remaining)));
         RelNode stored = Rels.select(Rels.filter(source, Logical.and(invariant)), IntStream.of(used.toArray()));
         Candidate all = planner.plan(stored, RequiredProperties.NONE);
-        if (all.rows() < MIN_HASHED_ROWS || 2 * planner.projections().plan(rel, RequiredProperties.NONE).cost() < all.cost()) {
+        if (all.rows() < MIN_HASHED_ROWS
+                || 2 * planner.projections().plan(rel, RequiredProperties.NONE).cost() < all.cost()) {
             return plain;
         }
         double rows = Math.max(1, all.rows() / planner.estimator().sampledDistinct(source, columns.get(0)));
@@ -197,7 +201,9 @@ final class LookupPlanner {
                 Expr value = call.arguments().get(1 - side);
                 if (call.arguments().get(side) instanceof ColumnRef column
                         && Exprs.contains(value, CorrelationRef.class::isInstance)
-                        && !Exprs.contains(value, part -> part instanceof ColumnRef || part instanceof Subquery || isVariable(part))) {
+                        && !Exprs.contains(
+                                value,
+                                part -> part instanceof ColumnRef || part instanceof Subquery || isVariable(part))) {
                     columns.add(column.index());
                     values.add(value);
                 }

@@ -16,7 +16,8 @@ import org.tarndb.storage.error.Cancellation;
 public final class CalciteLoader {
     static {
         RelNode row = OperatorRel.leaf(Rels.newCluster(), ValuesScan.of(List.of(List.of()), List.of()), List.of());
-        new LogicalRules(Cancellation.never()).apply(Rels.project(Rels.filter(row, Literal.FALSE), List.of(Literal.TRUE)));
+        new LogicalRules(Cancellation.never())
+                .apply(Rels.project(Rels.filter(row, Literal.FALSE), List.of(Literal.TRUE)));
     }
 
     private CalciteLoader() {}

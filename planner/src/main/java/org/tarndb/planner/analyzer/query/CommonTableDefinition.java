@@ -106,12 +106,13 @@ final class CommonTableDefinition {
         RelNode input = query.input();
         return new AnalyzedQuery(
                 new OperatorRel(
-                        input.getCluster(),
-                        List.of(input),
-                        input.getRowType(),
-                        expressions,
-                        true,
-                        plans -> new CteScan.Scope(plans.get(0), subPlans)).withoutRepeats(),
+                                input.getCluster(),
+                                List.of(input),
+                                input.getRowType(),
+                                expressions,
+                                true,
+                                plans -> new CteScan.Scope(plans.get(0), subPlans))
+                        .withoutRepeats(),
                 query.columns());
     }
 
@@ -264,7 +265,8 @@ final class CommonTableDefinition {
         List<SqlType> types = columns.stream().map(ResultColumn::type).toList();
         int id = compilation.newWorkTableId();
         workTable = AnalyzedQuery.of(
-                OperatorRel.leaf(compilation.cluster(), new WorkTableScan(id, types, WORK_TABLE_ROWS), List.of()).withoutRepeats(),
+                OperatorRel.leaf(compilation.cluster(), new WorkTableScan(id, types, WORK_TABLE_ROWS), List.of())
+                        .withoutRepeats(),
                 columns);
         AnalyzedQuery step = new QueryAnalyzer(inner.withRecursionBarrier(null)).analyze(union.right());
         AnalyzedQuery combined = new QueryAnalyzer(inner).combine(union, List.of(seed, step));

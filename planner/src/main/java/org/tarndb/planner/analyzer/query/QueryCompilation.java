@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.optimizer.rewrite.OuterJoins;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -51,6 +50,7 @@ import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
 import org.tarndb.planner.optimizer.rewrite.JoinDisjunctions;
 import org.tarndb.planner.optimizer.rewrite.JoinOrder;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
+import org.tarndb.planner.optimizer.rewrite.OuterJoins;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;

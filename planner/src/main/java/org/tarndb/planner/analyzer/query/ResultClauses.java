@@ -102,7 +102,9 @@ final class ResultClauses {
     private RelNode firstOfEachGroup(RelNode sorted, List<SortKey> keys) {
         List<Integer> columns =
                 keys.subList(0, distinctOn.size()).stream().map(SortKey::column).toList();
-        return OperatorRel.streaming(sorted, plan -> new DistinctOn(plan, columns)).withPartition(ImmutableBitSet.of(columns)).withReadColumns(ImmutableBitSet.of(columns));
+        return OperatorRel.streaming(sorted, plan -> new DistinctOn(plan, columns))
+                .withPartition(ImmutableBitSet.of(columns))
+                .withReadColumns(ImmutableBitSet.of(columns));
     }
 
     AnalyzedQuery apply(SelectPipeline pipeline) {
@@ -129,7 +131,9 @@ final class ResultClauses {
             rel = firstOfEachGroup(Rels.sort(rel, keys, null, null), keys);
         } else if (locks != null) {
             environment.compilation().planRecheck(locks.recheck());
-            rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks)).withPartition(ImmutableBitSet.range(input.size())).withoutRepeats();
+            rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks))
+                    .withPartition(ImmutableBitSet.range(input.size()))
+                    .withoutRepeats();
         }
         return sortAndLimit(new AnalyzedQuery(rel, columns), keys, !distinctOn.isEmpty() || locks != null);
     }
@@ -188,10 +192,12 @@ final class ResultClauses {
         List<SortKey> tieKeys =
                 keys.subList(0, Math.min(keys.size(), clauses.orderBy().size()));
         return OperatorRel.blocking(
-                input,
-                Rels.types(input),
-                offset == null ? List.of(fetch) : List.of(offset, fetch),
-                plan -> TopN.of(plan, tieKeys, offset, fetch, true, plan.estimatedRows())).withReadColumns(ImmutableBitSet.of(tieKeys.stream().map(SortKey::column).toList()));
+                        input,
+                        Rels.types(input),
+                        offset == null ? List.of(fetch) : List.of(offset, fetch),
+                        plan -> TopN.of(plan, tieKeys, offset, fetch, true, plan.estimatedRows()))
+                .withReadColumns(
+                        ImmutableBitSet.of(tieKeys.stream().map(SortKey::column).toList()));
     }
 
     private @Nullable Expr rowCount(@Nullable Expression node, String clause) {

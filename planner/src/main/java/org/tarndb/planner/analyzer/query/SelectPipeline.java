@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.function.WindowFunction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,6 +28,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.WindowFunction;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.type.SqlType;
 
@@ -118,10 +118,14 @@ final class SelectPipeline {
         List<List<Integer>> sets =
                 grouping.sets().stream().map(ImmutableBitSet::toList).toList();
         return OperatorRel.blocking(
-                rel,
-                types,
-                List.of(),
-                input -> new Aggregate(input, keys, sets, aggregates, Math.max(sets.size(), input.estimatedRows()))).withPartition(grouping.sets().stream().reduce(ImmutableBitSet::intersect).orElseThrow());
+                        rel,
+                        types,
+                        List.of(),
+                        input -> new Aggregate(
+                                input, keys, sets, aggregates, Math.max(sets.size(), input.estimatedRows())))
+                .withPartition(grouping.sets().stream()
+                        .reduce(ImmutableBitSet::intersect)
+                        .orElseThrow());
     }
 
     /** Drops the FROM columns that no expression uses, so that windows do not buffer them. */
@@ -187,10 +191,13 @@ final class SelectPipeline {
         }
         boolean numbersRows = windowCalls.stream().allMatch(call -> call.function() == WindowFunction.ROW_NUMBER);
         rel = OperatorRel.blocking(
-                Rels.project(rel, input.expressions()),
-                types,
-                offsets,
-                plan -> new Window(plan, partition, order, windowCalls)).withPartition(ImmutableBitSet.of(partition)).withReadColumns(read.build()).withNumbering(numbersRows ? order : null);
+                        Rels.project(rel, input.expressions()),
+                        types,
+                        offsets,
+                        plan -> new Window(plan, partition, order, windowCalls))
+                .withPartition(ImmutableBitSet.of(partition))
+                .withReadColumns(read.build())
+                .withNumbering(numbersRows ? order : null);
     }
 
     /** Joins the rows of the set-returning calls in some expressions. Calls of equal nesting depth advance in lockstep. */

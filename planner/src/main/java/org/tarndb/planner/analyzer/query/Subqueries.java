@@ -1,8 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.apache.calcite.rel.core.Sort;
-import org.apache.calcite.rel.core.Aggregate;
-import org.apache.calcite.rel.core.Project;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -14,7 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.print.SqlPrinter;

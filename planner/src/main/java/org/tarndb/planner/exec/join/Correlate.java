@@ -1,16 +1,16 @@
 package org.tarndb.planner.exec.join;
 
-import org.tarndb.planner.vector.ColumnVector;
-import org.tarndb.planner.exec.BatchCursor;
-import java.util.function.IntFunction;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
 /**

@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.join;
 
-import org.tarndb.storage.error.TarnException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +11,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -25,7 +25,8 @@ import org.tarndb.storage.type.SqlType;
  * @param columns the key columns
  * @param values the value to find in each key column
  */
-public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> values, double estimatedRows) implements Plan.Unary {
+public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> values, double estimatedRows)
+        implements Plan.Unary {
     @Override
     public String describe() {
         return "HashLookup " + columns + " = " + values;

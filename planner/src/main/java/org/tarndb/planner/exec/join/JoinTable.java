@@ -1,9 +1,9 @@
 package org.tarndb.planner.exec.join;
 
-import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -66,16 +66,16 @@ final class JoinTable {
 
     /** Adds the rest of the current batch, or as much as fits. Returns whether there is memory for more. */
     boolean loadBatch(BatchCursor right) {
-            context.cancellation().throwIfCancelled();
-            Batch batch = right.batch();
-            ColumnVector[] key = rightKeys(batch);
-            int last = batch.position(batch.size() - 1);
-            int position;
-            do {
-                position = right.position();
-                add(batch, key, position);
-                right.advance();
-            } while (position < last && !memory.isExhausted());
+        context.cancellation().throwIfCancelled();
+        Batch batch = right.batch();
+        ColumnVector[] key = rightKeys(batch);
+        int last = batch.position(batch.size() - 1);
+        int position;
+        do {
+            position = right.position();
+            add(batch, key, position);
+            right.advance();
+        } while (position < last && !memory.isExhausted());
         return !memory.isExhausted();
     }
 

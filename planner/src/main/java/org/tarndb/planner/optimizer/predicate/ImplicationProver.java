@@ -1,10 +1,10 @@
 package org.tarndb.planner.optimizer.predicate;
 
-import org.tarndb.planner.expr.AnyElement;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;

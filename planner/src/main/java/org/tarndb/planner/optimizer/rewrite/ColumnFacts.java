@@ -1,10 +1,10 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import java.util.function.Consumer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -161,7 +161,9 @@ public final class ColumnFacts {
                             .allMatch(part -> !part.isExpression()
                                     && columns.get(part.ordinal())
                                     && (notNull.get(part.ordinal())
-                                            || !table.columns().get(part.ordinal()).nullable()))) {
+                                            || !table.columns()
+                                                    .get(part.ordinal())
+                                                    .nullable()))) {
                 return true;
             }
         }
@@ -194,7 +196,8 @@ public final class ColumnFacts {
 
     /** Returns whether a column has the same value in all rows. */
     static boolean isConstant(RelNode rel, int column) {
-        return comparisons(rel, column, Rels.columns(rel).get(column)).stream().anyMatch(test -> fixedColumn(test) >= 0);
+        return comparisons(rel, column, Rels.columns(rel).get(column)).stream()
+                .anyMatch(test -> fixedColumn(test) >= 0);
     }
 
     /**
@@ -230,7 +233,9 @@ public final class ColumnFacts {
             collectFromJoin(join, column, found);
         } else if (rel instanceof Sort
                 || (rel instanceof Correlate && column < Rels.width(rel.getInput(0)))
-                || (rel instanceof OperatorRel operator && operator.isRepeatable() && operator.partition().get(column))) {
+                || (rel instanceof OperatorRel operator
+                        && operator.isRepeatable()
+                        && operator.partition().get(column))) {
             collect(rel.getInput(0), column, found);
         }
     }

@@ -1,12 +1,5 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.expr.ColumnRef;
-import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.algebra.OperatorRel;
-import org.apache.calcite.rel.core.JoinRelType;
-import org.apache.calcite.rel.core.Union;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -19,14 +12,21 @@ import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A rewrite that removes unused columns, and the joins, windows and sorts that only they need. Calcite's RelFieldTrimmer
@@ -154,8 +154,15 @@ public final class ColumnPruner {
                 .filter(field -> field >= groups)
                 .map(field -> aggregate.getAggCallList().get(field - groups))
                 .toList();
-        if (calls.isEmpty() && groups > 0 && ColumnFacts.isUnique(aggregate.getInput(), aggregate.getGroupSet()) && Rels.isRepeatable(aggregate)) {
-            return prune(Rels.select(aggregate.getInput(), IntStream.of(aggregate.getGroupSet().toArray())), used);
+        if (calls.isEmpty()
+                && groups > 0
+                && ColumnFacts.isUnique(aggregate.getInput(), aggregate.getGroupSet())
+                && Rels.isRepeatable(aggregate)) {
+            return prune(
+                    Rels.select(
+                            aggregate.getInput(),
+                            IntStream.of(aggregate.getGroupSet().toArray())),
+                    used);
         }
         ImmutableBitSet.Builder needed = aggregate.getGroupSet().rebuild();
         calls.forEach(call -> needed.addAll(call.getArgList()));

@@ -1,28 +1,26 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import java.util.stream.IntStream;
-import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rel.core.Join;
-import org.apache.calcite.rel.BiRel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.OpaqueAggregate;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.scan.KeyBounds;
-import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.Call;
-import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
@@ -32,8 +30,6 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.storage.type.Casts;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -125,7 +121,9 @@ public final class Decorrelator {
         if (input == null) {
             return null;
         }
-        return rel instanceof Filter filter ? pullFilter(filter, input) : project(Rexes.toExpr(((Project) rel).getProjects()), input);
+        return rel instanceof Filter filter
+                ? pullFilter(filter, input)
+                : project(Rexes.toExpr(((Project) rel).getProjects()), input);
     }
 
     /** Pulls conditions above a join. The columns that they add to its inputs follow the join's own columns. */

@@ -1,20 +1,19 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import java.util.function.UnaryOperator;
-import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rel.core.Filter;
-import org.apache.calcite.rel.core.Project;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +98,8 @@ public final class JoinOrder {
         private final Map<Long, List<RexNode>> conjunctsByInputs = new LinkedHashMap<>();
         private final List<Edge> edges = new ArrayList<>();
 
-        private record Input(RelNode rel, int firstField, @Nullable Dependency dependency) {}
+        private record Input(
+                RelNode rel, int firstField, @Nullable Dependency dependency) {}
 
         /**
          * The join of a dependent input.
@@ -117,7 +117,9 @@ public final class JoinOrder {
 
             /** Returns whether a join is the first to have the inputs. A dependent input is filtered after its join. */
             boolean appliesAt(Tree left, Tree right, boolean dependent) {
-                return within(left.inputs | right.inputs) && !within(left.inputs) && (dependent || !within(right.inputs));
+                return within(left.inputs | right.inputs)
+                        && !within(left.inputs)
+                        && (dependent || !within(right.inputs));
             }
         }
 
@@ -310,8 +312,8 @@ public final class JoinOrder {
                     for (int j = i + 1; j < trees.size(); j++) {
                         Tree joined = join(trees.get(i), trees.get(j));
                         if (joined != null && (best == null || incrementalCost(joined) < incrementalCost(best))) {
-best = joined;
-}
+                            best = joined;
+                        }
                     }
                 }
                 Tree cheapest = Objects.requireNonNull(best);

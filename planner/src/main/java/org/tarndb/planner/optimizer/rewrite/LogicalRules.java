@@ -1,21 +1,5 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import org.tarndb.planner.exec.sort.SortKey;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.planner.expr.ParameterRef;
-import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.ColumnRef;
-import org.tarndb.planner.expr.Case;
-import org.tarndb.planner.expr.Call;
-import org.apache.calcite.rel.logical.LogicalSort;
-import org.apache.calcite.util.ImmutableBitSet;
-import org.tarndb.planner.expr.Subquery;
-import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.algebra.Rexes;
-import org.tarndb.planner.algebra.OperatorRel;
-import org.apache.calcite.rel.rules.FilterSortTransposeRule;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -37,13 +21,28 @@ import org.apache.calcite.rel.rules.FilterJoinRule;
 import org.apache.calcite.rel.rules.FilterMergeRule;
 import org.apache.calcite.rel.rules.FilterProjectTransposeRule;
 import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
+import org.apache.calcite.rel.rules.FilterSortTransposeRule;
 import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rel.rules.ProjectRemoveRule;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Case;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * Heuristic rewrites that push filters down and merge projections. The rules are instantiated individually because
@@ -194,7 +193,8 @@ public final class LogicalRules {
             return null;
         }
         Expr value = call.arguments().get(1 - side);
-        return (value instanceof Literal || value instanceof ParameterRef) && value.type().kind().isInteger()
+        return (value instanceof Literal || value instanceof ParameterRef)
+                        && value.type().kind().isInteger()
                 ? value
                 : null;
     }

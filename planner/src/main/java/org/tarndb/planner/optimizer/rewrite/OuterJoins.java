@@ -67,7 +67,9 @@ public final class OuterJoins {
         RelNode left = reduce(join.getLeft(), (keepsLeft ? required : forMatch).intersect(leftColumns));
         RelNode right = reduce(
                 join.getRight(),
-                (type.generatesNullsOnLeft() ? required : forMatch).except(leftColumns).shift(-leftWidth));
+                (type.generatesNullsOnLeft() ? required : forMatch)
+                        .except(leftColumns)
+                        .shift(-leftWidth));
         return type == join.getJoinType() && left == join.getLeft() && right == join.getRight()
                 ? join
                 : Rels.join(left, right, join.getCondition(), type);
@@ -79,7 +81,9 @@ public final class OuterJoins {
         for (Expr conjunct : Exprs.conjuncts(condition)) {
             Set<ColumnRef> used = new HashSet<>();
             Exprs.forEach(conjunct, part -> {
-                if (part instanceof ColumnRef column && used.add(column) && ImplicationProver.rejectsNull(conjunct, column)) {
+                if (part instanceof ColumnRef column
+                        && used.add(column)
+                        && ImplicationProver.rejectsNull(conjunct, column)) {
                     columns.set(column.index());
                 }
             });

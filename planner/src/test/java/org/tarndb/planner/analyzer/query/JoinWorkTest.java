@@ -30,7 +30,8 @@ class JoinWorkTest {
 
     @BeforeAll
     void load() throws IOException {
-        blocks.addAll(List.of(Files.readString(Path.of("src/test/scripts/plans/joins.txt")).split("\n\n")));
+        blocks.addAll(List.of(
+                Files.readString(Path.of("src/test/scripts/plans/joins.txt")).split("\n\n")));
         Stream.of(blocks.remove(0).split(";")).forEach(tarn::run);
     }
 
