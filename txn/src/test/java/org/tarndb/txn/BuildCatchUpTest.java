@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.tarndb.txn.job.ManualBuild.Outcome.DUPLICATE;
@@ -7,6 +8,11 @@ import static org.tarndb.txn.job.ManualBuild.Outcome.PREPARED;
 import static org.tarndb.txn.job.ManualBuild.Outcome.RETRY;
 import static org.tarndb.txn.job.ManualBuild.Outcome.WAIT;
 
+import org.tarndb.storage.testkit.Call;
+import java.util.ArrayList;
+import java.util.List;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.txn.commit.WriteDelay;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -193,6 +199,32 @@ class BuildCatchUpTest {
             });
             fixture.finishSuccessfully();
             assertEquals(4 + changes, fixture.db.rows().size());
+        }
+    }
+
+    @Test
+    void writeDelayHoldsUpOnlyTheCommitThatPaysIt() {
+        try (TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT)) {
+            db.journal.setAutomatic(true);
+            WriteDelay delay = new WriteDelay(db.table().id(), 1000, new Signal());
+            db.pipeline().writeDelays().add(delay);
+            List<Call<?>> commits = new ArrayList<>();
+            for (int rows : new int[] {100, 1}) {
+                commits.add(db.scheduler.actor("writer").call(() -> {
+                    Transaction transaction = db.begin();
+                    for (long a = rows; a < 2 * rows; a++) {
+                        db.insert(transaction, a, a);
+                    }
+                    transaction.commit();
+                }));
+            }
+            db.scheduler.advance(1000);
+            db.scheduler.runUntilIdle();
+            commits.get(1).result();
+            assertTrue(commits.get(0).isBlocked());
+            delay.lifted().set();
+            db.scheduler.runUntilIdle();
+            commits.get(0).result();
         }
     }
 }

@@ -86,10 +86,10 @@ public final class RowConversion {
             ColumnDef column = ordinal == NO_COLUMN ? null : after.columns().get(ordinal);
             String label = column == null ? "" : after.name() + "." + column.name();
             return (row, argument) -> {
-                @Nullable Object[] values = before.layout().decode(row);
+                @Nullable Object[] values = before.layout().valuesToCopy(row, after.layout());
                 if (column != null) {
                     values[ordinal] = Casts.assign(
-                            value == null ? values[ordinal] : value.apply(argument),
+                            value == null ? before.layout().get(row, ordinal) : value.apply(argument),
                             valueType == null ? before.columns().get(ordinal).type() : valueType,
                             column.type(),
                             label,

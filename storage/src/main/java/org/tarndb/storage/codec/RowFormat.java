@@ -1,5 +1,6 @@
 package org.tarndb.storage.codec;
 
+import java.util.Arrays;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -40,6 +41,10 @@ final class RowFormat implements RowReader {
     static final int FILL_HEADER_BYTES = Short.BYTES + Long.BYTES + Integer.BYTES;
 
     private static final byte[] EMPTY = new byte[0];
+
+    /** The bytes of a variable-width value, which {@link #encode} takes over without decoding them. */
+    @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
+    private record Encoded(byte[] bytes) {}
 
     private final SqlType[] types;
     /** The byte offset of each fixed-width column, or {@code ~i} for the i-th variable-width column. */
@@ -129,6 +134,14 @@ final class RowFormat implements RowReader {
                 : types[column].decode(row, variableStart(row, column), variableEnd(row, column));
     }
 
+    /** Returns a value that only {@link #encode} can use, for a column of the specified type. */
+    @Nullable
+    Object getToCopy(byte[] row, int column, SqlType target) {
+        return positions[column] >= 0 || isNull(row, column) || !types[column].equals(target)
+                ? get(row, column)
+                : new Encoded(Arrays.copyOfRange(row, variableStart(row, column), variableEnd(row, column)));
+    }
+
     /** Returns the start offset of a variable-width column. */
     int variableStart(byte[] row, int column) {
         int variableIndex = ~positions[column];
@@ -212,7 +225,7 @@ final class RowFormat implements RowReader {
         for (int i = 0; i < types.length; i++) {
             if (positions[i] < 0) {
                 Object value = values[i];
-                byte[] bytes = value == null ? EMPTY : types[i].encode(value);
+                byte[] bytes = value == null ? EMPTY : value instanceof Encoded copied ? copied.bytes : types[i].encode(value);
                 variable[~positions[i]] = bytes;
                 variableBytes += bytes.length;
             }

@@ -197,6 +197,24 @@ public final class RowLayout implements RowReader {
     }
 
     /**
+     * Returns a row's values for {@link #encode} of another layout with the same number of columns. They are good for
+     * nothing else, because a variable-width value that keeps its type is not decoded.
+     */
+    public @Nullable Object[] valuesToCopy(byte[] row, RowLayout target) {
+        OldSchemaReader old = schemaId(row) == schemaId ? null : oldSchemaReader(row);
+        @Nullable Object[] values = new @Nullable Object[columns()];
+        for (int i = 0; i < values.length; i++) {
+            if (old == null) {
+                values[i] = current.getToCopy(row, i, target.type(i));
+            } else {
+                int source = old.sources[i];
+                values[i] = source < 0 ? old.missingValues[i] : old.stored.getToCopy(row, source, target.type(i));
+            }
+        }
+        return values;
+    }
+
+    /**
      * Returns whether the row has a known schema and consistent offsets. Rows loaded from files are checked with this
      * method so that later reads stay in bounds.
      */

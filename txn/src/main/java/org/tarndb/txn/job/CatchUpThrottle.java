@@ -35,10 +35,9 @@ final class CatchUpThrottle implements StepTree.Listener {
     /** The increase in latch share after each failed attempt to install the step. */
     private static final int PERCENT_PER_FAILED_INSTALL = 20;
 
-    /** The number of stalled rounds that are tolerated. Each further one makes the write delay four times as long. */
+    /** The number of stalled rounds that are tolerated. Each further one increases the write delay. */
     private static final int FREE_STALLS = 3;
 
-    private static final long MIN_DELAY_NANOS = 16_000;
     private static final long MAX_DELAY_NANOS = 1_000_000;
 
     private final CommitPipeline pipeline;
@@ -123,11 +122,12 @@ final class CatchUpThrottle implements StepTree.Listener {
         }
     }
 
-    private void increaseDelay() {
+    /** Delays each row by twice its share of the stalled round, and by at least four times as much as before. */
+    private void increaseDelay(long roundNanos) {
         WriteDelay previous = delay;
-        delay = previous == null
-                ? new WriteDelay(tableId, MIN_DELAY_NANOS, new Signal())
-                : new WriteDelay(tableId, Math.min(MAX_DELAY_NANOS, 4 * previous.nanosPerRow()), previous.lifted());
+        long nanos = Math.max(2 * roundNanos / Math.max(1, changes), previous == null ? 0 : 4 * previous.nanosPerRow());
+        delay = new WriteDelay(
+                tableId, Math.min(MAX_DELAY_NANOS, nanos), previous == null ? new Signal() : previous.lifted());
         pipeline.writeDelays().remove(previous);
         pipeline.writeDelays().add(delay);
     }
@@ -241,7 +241,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         }
         long roundNanos = clock.nanoTime() - roundStartNanos;
         if (roundNanos > shortestRoundNanos - shortestRoundNanos / 4 && ++stalls > FREE_STALLS) {
-            increaseDelay();
+            increaseDelay(roundNanos);
         }
         shortestRoundNanos = Math.min(shortestRoundNanos, roundNanos);
         long workNanos = roundNanos - idleNanos;
