@@ -113,6 +113,8 @@
     <test.forks>1</test.forks>
     <!-- Short test runs finish sooner without the optimizing JIT compiler. -->
     <test.jit.level>1</test.jit.level>
+    <!-- Only Linux has this option. It saves page faults, which are expensive in a virtual machine. -->
+    <test.huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.huge.pages>
     <!-- JUnit tags that the default build excludes. See CONTRIBUTING.md. -->
     <test.excluded.groups>nightly | interop | slow</test.excluded.groups>
     <test.groups/>
@@ -553,7 +555,7 @@
           <version>3.5.4</version>
           <configuration>
             <!-- Verifying the bytecode of the libraries takes a tenth of a short run. The sizes avoid early collections. -->
-            <argLine>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xms512m -Xmx2g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.args}</argLine>
+            <argLine>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xms512m -Xmx2g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC ${test.huge.pages} -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excluded.groups}</excludedGroups>
@@ -569,7 +571,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>-XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <argLine>-XX:MetaspaceSize=256m -XX:+UseSerialGC ${test.huge.pages} -XX:TieredStopAtLevel=1</argLine>
             <forkedProcessTimeoutInSeconds>600</forkedProcessTimeoutInSeconds>
           </configuration>
         </plugin>

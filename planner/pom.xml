@@ -75,7 +75,7 @@
       <groupId>org.apache.calcite</groupId>
       <artifactId>calcite-core</artifactId>
       <version>${calcite.version}</version>
-      <!-- Exclude unused features: code generation, remote Avatica, lattices, spatial functions, YAML models. -->
+      <!-- Exclude unused features: code generation, remote Avatica, lattices, spatial functions, time frames, models. -->
       <exclusions>
         <exclusion>
           <groupId>org.codehaus.janino</groupId>
@@ -116,6 +116,18 @@
         <exclusion>
           <groupId>com.googlecode.json-simple</groupId>
           <artifactId>json-simple</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.commons</groupId>
+          <artifactId>commons-math3</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-databind</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-annotations</artifactId>
         </exclusion>
         <exclusion>
           <groupId>org.yaml</groupId>

@@ -25,11 +25,5 @@
       <version>${flyway.version}</version>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <!-- Calcite depends on a version that is too old for Flyway. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-annotations</artifactId>
-      <version>${jackson-annotations.version}</version>
-    </dependency>
   </dependencies>
 </project>

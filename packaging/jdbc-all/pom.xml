@@ -102,9 +102,6 @@
                 <exclude>META-INF/versions/**</exclude>
                 <exclude>META-INF/maven/**</exclude>
                 <exclude>assets/**</exclude>
-                <!-- Used only by Calcite's JSON models and remote protocol. -->
-                <exclude>com/fasterxml/jackson/databind/**</exclude>
-                <exclude>META-INF/services/*.ObjectCodec</exclude>
                 <exclude>META-INF/proguard/**</exclude>
                 <exclude>META-INF/*.SF</exclude>
                 <exclude>META-INF/*.DSA</exclude>
@@ -202,8 +199,11 @@
             <include>**/*IT.java</include>
             <include>**/SqlScriptTest.java</include>
           </includes>
-          <!-- The scripts run once, on the LSM engine, which uses every library that the memory engine does. -->
-          <excludedGroups>memory-engine | ${test.excluded.groups}</excludedGroups>
+          <!-- All scripts run on the LSM engine, which uses every library that the memory engine does. -->
+          <groups>shaded-jar</groups>
+          <systemPropertyVariables>
+            <scripts>.*</scripts>
+          </systemPropertyVariables>
           <workingDirectory>${project.basedir}/../../jdbc-driver</workingDirectory>
         </configuration>
       </plugin>

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +122,7 @@ class DemoTest {
     }
 
     @Test
+    @Tag("slow")
     void resumesBuildAfterCrash() throws IOException {
         runDemo("--crash");
         assertTrue(output.contains("writes were acknowledged before the crash"), output);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +122,7 @@ class DumpAndBackupTest {
     }
 
     @Test
+    @Tag("slow")
     void dumpLoadsTableLargerThanMemoryLimit() {
         csv("CREATE TABLE t AS SELECT n, repeat('x', 1000) s FROM generate_series(1, 10000) n", path("a"));
         assertEquals(

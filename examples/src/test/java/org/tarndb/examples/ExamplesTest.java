@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class ExamplesTest {
     }
 
     @Test
+    @Tag("slow")
     void runsOnlineIndexBuild() throws Exception {
         assertEquals(
                 List.of("The writer inserted 20000 rows", "OK: 40000 entries", "OK: 40000 entries"),
@@ -31,11 +33,13 @@ class ExamplesTest {
     }
 
     @Test
+    @Tag("slow")
     void runsTransactionRetry() throws Exception {
         assertEquals(List.of("3 withdrawals approved, balance 10"), run(TransactionRetry.class.getName()));
     }
 
     @Test
+    @Tag("slow")
     void runsPublishTable() throws Exception {
         assertLinesMatch(
                 List.of("Version 1: total 30.00", "Version 2: total 42.50", "The files are in .*"),

@@ -502,7 +502,7 @@ class LsmEngineTest {
         run("VACUUM");
         SimulatedFileSystem loaded = files.kill();
         boolean working = true;
-        for (int steps = 0; working; steps += Sweep.stride(3)) {
+        for (int steps = 0; working; steps += Sweep.stride(7)) {
             reopen(loaded.kill());
             background().hold();
             for (int id = 0; id < 300; id += 50) {

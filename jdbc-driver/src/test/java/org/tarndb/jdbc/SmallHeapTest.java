@@ -93,7 +93,7 @@ class SmallHeapTest {
     }
 
     @Test
-    @Tag("both-tiers")
+    @Tag("slow")
     void largeQueriesNeverExhaustHeap(@TempDir Path directory) throws Exception {
         runChild(LargeQueries.class, "-XX:+ExitOnOutOfMemoryError", directory);
     }

@@ -21,10 +21,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Runs the scripts in {@code src/test/sql} on Tarn and, in the extended tier, on PostgreSQL.
@@ -57,7 +58,6 @@ public class SqlScriptTest {
 
     @ParameterizedTest
     @MethodSource("scripts")
-    @Tag("memory-engine")
     void returnsExpectedResults(String name) throws Exception {
         String url = ExternalPrograms.ENABLED
                 ? createPostgresDatabase(name)
@@ -65,9 +65,15 @@ public class SqlScriptTest {
         run(SCRIPTS.resolve(name), () -> DriverManager.getConnection(url));
     }
 
+    /** Returns a sample, unless scripts are selected. The build selects all of them when it tests the shaded jar. */
+    static List<String> sampledScripts() throws IOException {
+        return System.getProperty("scripts") == null ? Sweep.sample(scripts(), 8) : scripts();
+    }
+
     /** Dumps and compacts constantly. An in-memory database does so before each commit returns. */
     @ParameterizedTest
-    @MethodSource("scripts")
+    @MethodSource("sampledScripts")
+    @Tag("shaded-jar")
     void returnsExpectedResultsFromRuns(String name) throws Exception {
         assumeFalse(ExternalPrograms.ENABLED);
         Path script = SCRIPTS.resolve(name);
@@ -100,11 +106,21 @@ public class SqlScriptTest {
         return names;
     }
 
+    static List<Arguments> enginesAndForms() {
+        String lsm = "lsm;memtable_size=200B";
+        return Sweep.sample(
+                List.of(
+                        Arguments.of("memory", "require"),
+                        Arguments.of("memory", "ONLINE"),
+                        Arguments.of(lsm, "require"),
+                        Arguments.of(lsm, "ONLINE")),
+                3);
+    }
+
     @ParameterizedTest
-    @CsvSource({"memory, require", "lsm;memtable_size=200B, require", "memory, ONLINE", "lsm;memtable_size=200B, ONLINE"
-    })
+    @MethodSource("enginesAndForms")
     void changesSchemaWithoutBlocking(String engine, String form) throws Exception {
-        assumeFalse(ExternalPrograms.ENABLED);
+        assumeFalse(Boolean.getBoolean("record"));
         String text = Files.readString(SCRIPTS.resolve("schema-changes.sql"));
         if (form.equals("ONLINE")) {
             text = Pattern.compile(

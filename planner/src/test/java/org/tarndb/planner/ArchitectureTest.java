@@ -79,6 +79,17 @@ class ArchitectureTest extends ArchitectureSuite {
                 .check(classes);
     }
 
+    /** These parts need Commons Math or Jackson Databind, which the POM excludes. */
+    @Test
+    void doesNotUseCalciteValidatorRuntimeOrJson() {
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("org.apache.calcite.(model.*|plan.visualizer.*|rel.externalize.RelJson.*"
+                        + "|rel.type.TimeFrame.*|runtime.(Sql|Json)Functions.*|sql.validate.SqlValidator(Impl)?)")
+                .check(classes);
+    }
+
     @Test
     void doesNotUseJdbcAntlrOrCodeGeneration() {
         noClasses()

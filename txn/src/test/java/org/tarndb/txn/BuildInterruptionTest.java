@@ -8,12 +8,14 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +25,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
@@ -85,19 +88,22 @@ class BuildInterruptionTest {
                 name -> held && name.startsWith("tarn-build"));
     }
 
-    static Stream<Arguments> cases() {
-        return Stream.of(Stage.values())
+    static List<Arguments> cases() {
+        List<Arguments> cases = Stream.of(Stage.values())
                 .flatMap(stage -> Stream.of(Event.values())
                         // During registration the index is not visible, so it cannot be dropped.
                         .filter(event -> stage != Stage.REGISTERING || event != Event.DROP_INDEX)
                         .filter(event -> event != Event.CANCEL_AND_CLOSE || !stage.hasUndecided())
                         .flatMap(event -> stage.hasUndecided()
                                 ? Stream.of(arguments(stage, event, true), arguments(stage, event, false))
-                                : Stream.of(arguments(stage, event, true))));
+                                : Stream.of(arguments(stage, event, true))))
+                .toList();
+        return Sweep.sample(cases, 3);
     }
 
     @ParameterizedTest
     @MethodSource("cases")
+    @Tag("both-tiers")
     void handlesEventAtEveryStage(Stage stage, Event event, boolean confirmed) {
         TestDatabase db = open(true);
         fill(db);

@@ -306,7 +306,7 @@ class ClusterJobTest {
     }
 
     private void changeLeaderAtEveryEntry(boolean provisional) {
-        for (int rounds = 0; ; rounds += Sweep.count(3, 1)) {
+        for (int rounds = 0; ; rounds += Sweep.stride(7)) {
             load(List.of(Alteration.GENERATE_D, Alteration.CHECK_B, Alteration.REFERENCE_B), true);
             Call<?> migration = migrate(provisional);
             for (int i = 0; i < rounds; i++) {
@@ -329,7 +329,7 @@ class ClusterJobTest {
     @Test
     void survivesRandomFaults() {
         Long only = Long.getLong("seed");
-        for (long i = 0; i < (only == null ? Sweep.count(8, 100) : 1); i++) {
+        for (long i = 0; i < (only == null ? Sweep.count(2, 100) : 1); i++) {
             long seed = only == null ? Sweep.seed() + i : only;
             try {
                 runRandomFaults(new Random(seed * 7919 + 13));

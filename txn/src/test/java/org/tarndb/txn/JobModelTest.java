@@ -80,22 +80,22 @@ class JobModelTest {
 
     @Test
     void matchesModel() {
-        runSeeds(Fault.NONE, Sweep.count(24, 100));
+        runSeeds(Fault.NONE, Sweep.count(8, 100));
     }
 
     @Test
     void survivesCascadingRollbacks() {
-        runSeeds(Fault.JOURNAL, Sweep.count(24, 100));
+        runSeeds(Fault.JOURNAL, Sweep.count(8, 100));
     }
 
     @Test
     void survivesPowerLoss() {
-        runSeeds(Fault.POWER, Sweep.count(12, 50));
+        runSeeds(Fault.POWER, Sweep.count(4, 50));
     }
 
     @Test
     void survivesFullDisk() {
-        runSeeds(Fault.DISK_FULL, Sweep.count(9, 30));
+        runSeeds(Fault.DISK_FULL, Sweep.count(3, 30));
     }
 
     private static void runSeeds(Fault fault, int count) {

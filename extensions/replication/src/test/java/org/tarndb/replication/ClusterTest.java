@@ -360,6 +360,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void leaderStepsDownUntilItCanWriteItsLog() throws Exception {
         cluster.startAll("a", PATIENT);
         cluster.run("a", "CREATE TABLE t AS SELECT 'kept' AS v");

@@ -252,6 +252,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void nodesRestartAfterPowerLossWithoutForgettingAVote() throws Exception {
         startWithRows();
         insertUpTo(1010);

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quartz.Scheduler;
@@ -130,6 +131,7 @@ class TarnAutoConfigurationTest {
     }
 
     @Test
+    @Tag("slow")
     void leavesPersistentDatabaseUninitializedAndClosesIt(@TempDir Path directory) throws IOException {
         Set<Thread> before = tarnThreads();
         try (ConfigurableApplicationContext context =

@@ -10,6 +10,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,7 @@ class WriteSkewTest {
     /** Runs on real threads, concurrently with index builds and checkpoints. */
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void serializableKeepsEveryShiftStaffedUnderLoad(IsolationLevel level) throws Exception {
         try (ConcurrentWorkload workload = new ConcurrentWorkload(directory, level)) {
             workload.setUp(doctors());

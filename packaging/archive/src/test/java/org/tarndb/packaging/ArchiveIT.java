@@ -29,14 +29,10 @@ class ArchiveIT {
         unpack();
         assertEquals("tarn " + VERSION + "\n", tarn("--version"));
         String location = "'" + directory.resolve("published") + "'";
-        tarn(
-                "shell",
-                "db",
-                "-c",
-                "CREATE TABLE t (n INT); INSERT INTO t VALUES (1), (2); PUBLISH TABLE t TO " + location);
-        assertEquals(
-                "total\n3\n",
-                tarn("shell", "--format", "csv", "-c", "SELECT sum(n) AS total FROM snapshot(" + location + ")"));
+        String script = "CREATE TABLE t (n INT); INSERT INTO t VALUES (1), (2); PUBLISH TABLE t TO " + location
+                + "; SELECT sum(n) AS total FROM snapshot(" + location + ")";
+        String output = tarn("shell", "db", "--format", "csv", "-c", script);
+        assertTrue(output.endsWith("total\n3\n"), output);
         assertTrue(tarn("dump", "db").contains("CREATE TABLE"));
         tarn("check", "db");
         assertEquals(

@@ -11,9 +11,11 @@ import java.sql.ResultSet;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the shaded jar is self-contained and cannot conflict with an application's libraries. */
+@Tag("shaded-jar")
 class ShadedJarIT {
     @Test
     void containsOnlyClassesUnderTarnPackage() throws Exception {

@@ -48,7 +48,7 @@ class MigrationModelTest {
     @Tag("both-tiers")
     void equalsSerialExecutionInCommitOrder() {
         // In seed 618, a write reads a table under migration. In the others, it is planned on DDL that rolls back.
-        LongStream.concat(seeds(Sweep.count(50, 200)), LongStream.of(618, 4886, 52919, 75404))
+        LongStream.concat(seeds(Sweep.count(20, 200)), LongStream.of(618, 4886, 52919, 75404))
                 .forEach(seed -> compareWithSerialExecution(seed, false));
     }
 
@@ -56,7 +56,7 @@ class MigrationModelTest {
     @Test
     @Tag("both-tiers")
     void jobsEqualSerialExecutionInCommitOrder() {
-        seeds(Sweep.count(25, 150)).forEach(seed -> compareWithSerialExecution(seed, true));
+        seeds(Sweep.count(10, 150)).forEach(seed -> compareWithSerialExecution(seed, true));
     }
 
     private static void compareWithSerialExecution(long seed, boolean online) {

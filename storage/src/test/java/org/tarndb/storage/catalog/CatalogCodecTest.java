@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.codec.RandomValues;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 
 class CatalogCodecTest {
     private static Catalog randomCatalog(Random random) {
@@ -124,9 +126,11 @@ class CatalogCodecTest {
     }
 
     @Test
+    @Tag("both-tiers")
     void corruptionErrorNamesSource() {
+        int seeds = Sweep.count(500, 5_000);
         int rejected = 0;
-        for (long seed = 0; seed < 5_000; seed++) {
+        for (long seed = 0; seed < seeds; seed++) {
             Random random = new Random(seed);
             byte[] bytes = CatalogCodec.encode(randomCatalog(random));
             byte[] corrupted =
@@ -145,7 +149,7 @@ class CatalogCodecTest {
                 rejected++;
             }
         }
-        assertTrue(rejected > 1_000, "rejected " + rejected);
+        assertTrue(rejected > seeds / 5, "rejected " + rejected);
     }
 
     /** Without the version check, a catalog in an older format would be reported as corrupted. */

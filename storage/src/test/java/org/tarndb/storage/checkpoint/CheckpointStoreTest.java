@@ -98,7 +98,7 @@ class CheckpointStoreTest {
     @EnumSource(Operation.class)
     @Tag("both-tiers")
     void remainsUsableAfterIoFailure(Operation operation) {
-        for (int skipCount = 0; skipCount < 14; skipCount += Sweep.stride(4)) {
+        for (int skipCount = 0; skipCount < 14; skipCount += Sweep.stride(7)) {
             for (Fault fault : Fault.values()) {
                 SimulatedFileSystem files = newFiles();
                 try (CheckpointFixture fixture = open(files)) {

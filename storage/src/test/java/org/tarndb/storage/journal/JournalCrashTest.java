@@ -57,7 +57,7 @@ class JournalCrashTest {
         long changes = runWorkload(JournalFixture.newFiles(), new Model());
         assertTrue(changes > 60, "the schedule makes " + changes + " changes");
         for (long crashPoint = 0; crashPoint < changes; crashPoint++) {
-            for (long seed = 0; seed < Sweep.count(2, 8); seed++) {
+            for (long seed = 0; seed < Sweep.count(1, 8); seed++) {
                 SimulatedFileSystem files = JournalFixture.newFiles();
                 files.cutPowerAt(crashPoint + files.changes());
                 Model model = new Model();
@@ -135,7 +135,7 @@ class JournalCrashTest {
     @Test
     @Tag("both-tiers")
     void recoversFromRandomCrashes() throws InterruptedException {
-        for (long seed = 0; seed < Sweep.count(40, 150); seed++) {
+        for (long seed = 0; seed < Sweep.count(15, 150); seed++) {
             Random random = new Random(seed);
             SimulatedFileSystem files = JournalFixture.newFiles();
             Model model = new Model();

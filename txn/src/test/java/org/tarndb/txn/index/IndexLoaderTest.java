@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,7 @@ import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
@@ -211,6 +213,7 @@ class IndexLoaderTest {
     }
 
     @Test
+    @Tag("both-tiers")
     void cancellationReleasesFilesAndMemory() {
         IndexEntries index = index(false, false);
         SortedStore rows = rows(new Random(1), 20_000, 1 << 30);
@@ -221,7 +224,7 @@ class IndexLoaderTest {
             }
         };
         SortedStore tree = null;
-        for (int cancelAt = 0; tree == null; cancelAt++) {
+        for (int cancelAt = 0; tree == null; cancelAt += Sweep.stride(7)) {
             checksLeft[0] = cancelAt;
             try {
                 tree = IndexLoader.entries(index, rows, SortedStore.empty(), true, space, 64 << 10, check);

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.job.JobPhase;
 
 /**
@@ -51,9 +53,11 @@ class DuplicateMatrixTest {
     private static final List<WriterOutcome> OUTCOMES =
             List.of(WriterOutcome.CONFIRMED, WriterOutcome.JOURNAL_ERROR, WriterOutcome.ROLLBACK);
 
-    static Stream<Arguments> cases() {
-        return Stream.of(DuplicateCase.values())
-                .flatMap(testCase -> OUTCOMES.stream().map(outcome -> Arguments.of(testCase, outcome)));
+    static List<Arguments> cases() {
+        List<Arguments> cases = Stream.of(DuplicateCase.values())
+                .flatMap(testCase -> OUTCOMES.stream().map(outcome -> Arguments.of(testCase, outcome)))
+                .toList();
+        return Sweep.sample(cases, 4);
     }
 
     private static int stride(WriterOutcome outcome) {
@@ -62,6 +66,7 @@ class DuplicateMatrixTest {
 
     @ParameterizedTest
     @MethodSource("cases")
+    @Tag("both-tiers")
     void failsBuildOnlyOnConfirmedDuplicate(DuplicateCase testCase, WriterOutcome outcome) {
         Script writer = outcome.complete(Script.builder("T").statement(testCase.ops.toArray(new Op[0])));
         for (long stepRows : new long[] {1, 2}) {

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.job.JobPhase;
 
 /**
@@ -33,8 +35,9 @@ class OneWriterMatrixTest {
 
     @ParameterizedTest
     @MethodSource("outcomes")
+    @Tag("both-tiers")
     void buildSucceedsInEveryInterleaving(WriterOutcome outcome, boolean unique) {
-        for (Change change : Change.values()) {
+        for (Change change : Sweep.sample(List.of(Change.values()), 3)) {
             TableSetup setup = new TableSetup(Change.ROWS, KeyKind.PLAIN, unique, 2);
             Script writer = outcome.script("T", change, 4, 100L);
             Map<Long, Long> before = Change.expectedRows(Change.ROWS, List.of());

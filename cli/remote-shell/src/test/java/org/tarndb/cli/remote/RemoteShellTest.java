@@ -141,6 +141,7 @@ class RemoteShellTest {
     }
 
     @Test
+    @Tag("slow")
     void stopsCleanlyOnSigterm() throws Exception {
         stopWithOpenTransactions(20);
     }

@@ -3,6 +3,7 @@ package org.tarndb.examples.shop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -15,6 +16,7 @@ class ShopApplicationTest {
     Path directory;
 
     @Test
+    @Tag("slow")
     void enforcesIndexAfterMigrationAndRestart() {
         try (ConfigurableApplicationContext shop = start()) {
             assertEquals(201, register(shop, "ada@example.com"));

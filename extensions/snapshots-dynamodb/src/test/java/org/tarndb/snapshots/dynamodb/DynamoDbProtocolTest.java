@@ -71,6 +71,7 @@ class DynamoDbProtocolTest {
     }
 
     @Nested
+    @Tag("slow")
     class Adoption extends AdoptionSuite {
         @Override
         protected Stream<StorePair> stores() {
@@ -79,6 +80,7 @@ class DynamoDbProtocolTest {
     }
 
     @Nested
+    @Tag("slow")
     class Crash extends CrashSuite {
         @Override
         protected Stream<StorePair> stores() {
@@ -103,6 +105,7 @@ class DynamoDbProtocolTest {
     }
 
     @Nested
+    @Tag("slow")
     class TableLifecycle extends TableLifecycleSuite {
         @Override
         protected Stream<StorePair> stores() {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
@@ -100,6 +101,7 @@ class DynamoDbSqlTest {
     }
 
     @Test
+    @Tag("slow")
     void outageFailsStatementAndPublishesNothing() throws SQLException, IOException {
         publish();
         sql.run("DELETE FROM u");

@@ -14,6 +14,7 @@ import org.tarndb.snapshots.testkit.TableLifecycleSuite;
 @Tag("both-tiers")
 class S3ProtocolTest {
     @Nested
+    @Tag("slow")
     class Adoption extends AdoptionSuite {
         @Override
         protected Stream<StorePair> stores() {
@@ -22,6 +23,7 @@ class S3ProtocolTest {
     }
 
     @Nested
+    @Tag("slow")
     class Crash extends CrashSuite {
         @Override
         protected Stream<StorePair> stores() {
@@ -46,6 +48,7 @@ class S3ProtocolTest {
     }
 
     @Nested
+    @Tag("slow")
     class TableLifecycle extends TableLifecycleSuite {
         @Override
         protected Stream<StorePair> stores() {

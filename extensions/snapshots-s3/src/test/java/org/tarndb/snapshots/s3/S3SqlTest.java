@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.testkit.SqlClient;
-import org.tarndb.storage.testkit.Sweep;
 
 /** Tests the snapshot statements end to end on S3, with each manifest store. */
 @Tag("both-tiers")
@@ -158,10 +157,10 @@ class S3SqlTest {
         "HEAD, 403, AccessDenied, 08007",
         "DELETE, 403, AccessDenied, 08007"
     })
+    @Tag("slow")
     void failedRequestNamesLocationOnlyOnce(String method, int status, String code, String partialSqlState)
             throws Exception {
-        for (ManifestDatabase manifests :
-                Sweep.sample(List.of(ManifestDatabase.OBJECT_STORE, ManifestDatabase.H2), 2)) {
+        for (ManifestDatabase manifests : List.of(ManifestDatabase.OBJECT_STORE, ManifestDatabase.H2)) {
             try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
                     S3SqlClient sql =
                             new S3SqlClient(manifests.option(), S3Server.INSTANCE.newLocation(), proxy.port())) {

@@ -2,14 +2,16 @@ package org.tarndb.snapshots.manifest;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.testkit.Sweep;
 
 /** Runs {@link ProtocolModel} with many seeds. {@code -Dtarn.test.budget} multiplies their number. */
 class ProtocolModelTest {
-    private static final int SEEDS = 25 * Sweep.BUDGET;
+    private static final int SEEDS = Sweep.count(10, 25);
 
     @Test
+    @Tag("both-tiers")
     void randomSchedulesPreserveHistory() {
         int crashes = 0;
         int unknown = 0;

@@ -25,6 +25,7 @@ import org.apache.parquet.hadoop.example.ExampleParquetWriter;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +139,7 @@ class ParquetRoundTripTest {
     }
 
     @Test
+    @Tag("slow")
     void pruningNeverDropsMatchingRows() throws IOException {
         long seed = Sweep.seed();
         Random random = new Random(seed);

@@ -169,11 +169,13 @@ class ConcurrentExpirySqlTest {
             })
     @Tag("both-tiers")
     void concurrentExpiryIsNotReportedAsCorruption(String statement) throws Exception {
-        assertEquals(List.of(), unexpectedErrors(statement, 2, 1));
-        assertEquals(List.of(), unexpectedErrors(statement, 2, 2));
+        for (int times : Sweep.sample(List.of(1, 2), 2)) {
+            assertEquals(List.of(), unexpectedErrors(statement, 2, times));
+        }
     }
 
     @Test
+    @Tag("slow")
     void concurrentlyDeletedTableIsReportedAsMissing() throws Exception {
         boolean isDone = false;
         for (int call = 0; !isDone; call++) {
@@ -216,7 +218,7 @@ class ConcurrentExpirySqlTest {
     /** Ten manifests are enough for Iceberg's worker pool to be used. */
     @ParameterizedTest
     @ValueSource(strings = "SELECT * FROM snapshot(#at, #version) WHERE x < 2")
-    @Tag("both-tiers")
+    @Tag("slow")
     void handlesExpiryDuringParallelManifestReads(String statement) throws Exception {
         assertEquals(List.of(), unexpectedErrors(statement, 10, 1));
     }

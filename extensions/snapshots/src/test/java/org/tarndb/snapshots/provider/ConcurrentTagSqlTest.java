@@ -311,14 +311,12 @@ class ConcurrentTagSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OBJECT_STORE, "directory"})
-    @Tag("both-tiers")
+    @Tag("slow")
     void reportsAttemptCountWhenRetriesAreExhausted(String store) throws SQLException {
-        for (String statement : Sweep.sample(
-                List.of(
-                        "CREATE TAG new ON #at VERSION 2",
-                        "DROP TAG old ON #at",
-                        "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS"),
-                4)) {
+        for (String statement : List.of(
+                "CREATE TAG new ON #at VERSION 2",
+                "DROP TAG old ON #at",
+                "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS")) {
             publish(store);
             Interference interference = new Interference(
                     ConcurrentTagSqlTest::isClaim, 0, Integer.MAX_VALUE, concurrentOperation("publish"));
@@ -333,11 +331,11 @@ class ConcurrentTagSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OBJECT_STORE, "directory"})
-    @Tag("both-tiers")
+    @Tag("slow")
     void concurrentlyTaggedVersionSurvivesExpiry(String store) throws SQLException {
         int kept = 0;
         boolean wasReached = true;
-        for (int call = 0; wasReached; call += Sweep.stride(3)) {
+        for (int call = 0; wasReached; call++) {
             publish(store);
             List<String> errorStates = new ArrayList<>();
             Interference interference = new Interference(anyCall -> true, call, call + 1, () -> {

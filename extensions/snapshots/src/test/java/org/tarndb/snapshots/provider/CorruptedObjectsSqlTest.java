@@ -2,6 +2,7 @@ package org.tarndb.snapshots.provider;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.storage.testkit.Sweep;
 
@@ -111,17 +113,22 @@ class CorruptedObjectsSqlTest {
         }
     }
 
+    static List<Arguments> objectKinds() {
+        return Sweep.sample(
+                List.of(
+                        arguments("object_store", "metadata/v3\\.metadata\\.json"),
+                        arguments("object_store", "metadata/v[12]\\.metadata\\.json"),
+                        arguments("object_store", "metadata/snap-.*\\.avro"),
+                        arguments("object_store", "metadata/(?!snap-).*\\.avro"),
+                        arguments("object_store", "data/.*-data\\.parquet"),
+                        arguments("object_store", "data/.*-deletes\\.parquet"),
+                        arguments("directory", "metadata/v3\\.metadata\\.json"),
+                        arguments("directory", "metadata/v[12]\\.metadata\\.json")),
+                4);
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "object_store, metadata/v3\\.metadata\\.json",
-        "object_store, metadata/v[12]\\.metadata\\.json",
-        "object_store, metadata/snap-.*\\.avro",
-        "object_store, metadata/(?!snap-).*\\.avro",
-        "object_store, data/.*-data\\.parquet",
-        "object_store, data/.*-deletes\\.parquet",
-        "directory, metadata/v3\\.metadata\\.json",
-        "directory, metadata/v[12]\\.metadata\\.json",
-    })
+    @MethodSource("objectKinds")
     @Tag("both-tiers")
     void reportsCorruptionWithObjectName(String store, String kind) throws IOException, SQLException {
         publish(store);

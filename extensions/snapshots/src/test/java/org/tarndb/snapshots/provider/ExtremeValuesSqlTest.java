@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ class ExtremeValuesSqlTest {
             bigint;       truncate(10, v)
             decimal(4,2); truncate(10, v)
             """)
+    @Tag("slow")
     void filtersMatchSource(String type, String partitionBy) throws SQLException {
         compare(type, partitionBy);
     }

@@ -27,7 +27,6 @@ import org.tarndb.snapshots.testkit.ScriptedFaults;
 import org.tarndb.snapshots.testkit.SimulatedCrash;
 import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
-import org.tarndb.storage.testkit.Sweep;
 
 /** Tests {@code PUBLISH TABLE ... WITH (takeover = true)}. */
 class TakeoverSqlTest {
@@ -263,7 +262,7 @@ class TakeoverSqlTest {
     /** Crashes after each write. Either the old owner is unaffected, or the new one continues without the option. */
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "faulty"})
-    @Tag("both-tiers")
+    @Tag("slow")
     void survivesCrashAtEveryStep(String store) throws Exception {
         next.run(publish); // caches the probe of the object store
         use("trace", store);
@@ -275,7 +274,7 @@ class TakeoverSqlTest {
                 .filter(call -> trace.calls().get(call).operation().isWrite())
                 .boxed()
                 .toList();
-        for (int call : Sweep.sample(writes, 3)) {
+        for (int call : writes) {
             use("t" + call, store);
             FaultyStores.use(new ScriptedFaults());
             old.run(publish);

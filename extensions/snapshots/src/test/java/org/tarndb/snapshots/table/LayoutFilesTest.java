@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.iceberg.SortOrder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.schema.ColumnPredicate;
@@ -151,6 +152,7 @@ class LayoutFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void predicatesPrunePartitions() {
         LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
         table.define(SqlType.VARCHAR, SqlType.TIMESTAMP, SqlType.UUID);

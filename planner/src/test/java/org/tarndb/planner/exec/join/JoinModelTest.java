@@ -142,7 +142,7 @@ class JoinModelTest {
     @EnumSource(JoinKind.class)
     @Tag("both-tiers")
     void hashAndNestedLoopJoinsMatchModel(JoinKind kind) {
-        for (long seed = 0; seed < Sweep.count(15, 60); seed++) {
+        for (long seed = 0; seed < Sweep.count(6, 60); seed++) {
             Random random = new Random(seed);
             TestRows left = rows(random, LEFT, random.nextInt(6) == 0 ? 0 : random.nextInt(120));
             TestRows right = rows(random, RIGHT, random.nextInt(6) == 0 ? 0 : random.nextInt(120));

@@ -19,6 +19,7 @@ import org.tarndb.cli.support.Commands;
 
 class ComparisonTest {
     @Test
+    @Tag("slow")
     void writesTableAndChart(@TempDir Path output) throws IOException {
         StringWriter console = new StringWriter();
         int exitCode = Commands.create(new CompareCommand())

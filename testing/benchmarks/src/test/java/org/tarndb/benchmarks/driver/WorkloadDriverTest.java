@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,11 +62,13 @@ class WorkloadDriverTest {
                 "--operation=migration --engine=tarn,tarn_blocking,h2,sqlite",
                 "--writers=0"
             })
+    @Tag("slow")
     void supportsOptions(String args) {
         assertEquals(0, run(args.split(" ", -1)), output::toString);
     }
 
     @Test
+    @Tag("slow")
     void writesPlot() throws IOException {
         Path plot = directory.resolve("latency.png");
         assertEquals(0, run("--engine=tarn,tarn_blocking", "--index=unique", "--plot=" + plot), output::toString);

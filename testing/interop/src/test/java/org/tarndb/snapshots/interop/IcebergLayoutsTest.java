@@ -23,6 +23,7 @@ import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.parquet.Parquet;
 import org.apache.iceberg.util.StructLikeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.layout.FileLayout;
@@ -91,6 +92,7 @@ class IcebergLayoutsTest {
     }
 
     @Test
+    @Tag("slow")
     void partitionTransformsMatchIcebergForEveryType() throws IOException {
         long seed = Sweep.seed();
         published.fillWithAllTypes(24, new Random(seed));
@@ -125,6 +127,7 @@ class IcebergLayoutsTest {
     }
 
     @Test
+    @Tag("slow")
     void readsDeletesPartitionMovesAndEarlierSnapshots() throws IOException {
         published.fillWithAllTypes(400, new Random(7));
         LayoutOptions layout = new LayoutOptions("c1, c2", "c17 desc, c15 nulls first");

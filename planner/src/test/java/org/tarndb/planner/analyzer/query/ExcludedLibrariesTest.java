@@ -3,14 +3,17 @@ package org.tarndb.planner.analyzer.query;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.tarndb.storage.testkit.ChildJvm;
 
-/** Runs queries in a child JVM and checks that Janino, Calcite's run-time Java compiler, is never loaded. */
-class WithoutJaninoTest {
+/**
+ * Runs queries in a child JVM and checks that they need none of the Calcite dependencies that the POM excludes. The JVM
+ * verifies bytecode, as an application's does, because verification loads further classes.
+ */
+class ExcludedLibrariesTest {
     private static final List<String> QUERIES = List.of(
             "SELECT e.name, d.name FROM emp e JOIN dept d ON e.dept_id = d.id WHERE e.salary > 10 ORDER BY 1",
             "SELECT d.id, count(*), avg(salary) FROM dept d LEFT JOIN emp e ON e.dept_id = d.id GROUP BY d.id",
@@ -19,12 +22,24 @@ class WithoutJaninoTest {
             "SELECT CAST('1' AS INT) + 1, upper('a' || 'b'), CASE WHEN 1 = 1 THEN DATE '2024-01-01' END",
             "SELECT id FROM dept UNION SELECT dept_id FROM emp WHERE id IN (1, 2, 3) ORDER BY 1 LIMIT 3");
 
-    /** Janino, and CoreRules, which slows startup by loading every Calcite rule. */
-    private static final List<String> FORBIDDEN_CLASSES =
-            List.of("org.codehaus.janino.", "org.apache.calcite.rel.rules.CoreRules ");
+    /** Janino, the users of Commons Math and Jackson Databind, and CoreRules, which loads every Calcite rule. */
+    private static final List<String> FORBIDDEN_CLASSES = List.of(
+            "org.codehaus.janino.",
+            "org.apache.commons.math3.",
+            "com.fasterxml.jackson.databind.",
+            "org.apache.calcite.rel.type.TimeFrames ",
+            "org.apache.calcite.rel.externalize.RelJson",
+            "org.apache.calcite.model.ModelHandler ",
+            "org.apache.calcite.rel.rules.CoreRules ");
 
     /** Runs the queries. This is the entry point of the child JVM. */
-    public static void main(String[] args) {
+    public static void main(String[] args) throws ClassNotFoundException {
+        // If Calcite's driver failed to load, DriverManager would skip the drivers after it.
+        Class.forName("org.apache.calcite.jdbc.Driver");
+        // Any rule can reach these tables. The first reflects on the classes that use the excluded libraries.
+        Class.forName("org.apache.calcite.util.BuiltInMethod");
+        Class.forName("org.apache.calcite.sql.fun.SqlStdOperatorTable");
+        Class.forName("org.apache.calcite.rel.metadata.DefaultRelMetadataProvider");
         try (PlannerFixture tarn = new PlannerFixture()) {
             SampleData.schema().forEach(tarn::run);
             SampleData.rows(1).forEach(tarn::run);
@@ -33,13 +48,9 @@ class WithoutJaninoTest {
     }
 
     @Test
-    void queriesLoadNeitherJaninoNorCoreRules() throws Exception {
-        Process process = new ProcessBuilder(
-                        System.getProperty("java.home") + File.separator + "bin" + File.separator + "java",
-                        "-Xlog:class+load",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        WithoutJaninoTest.class.getName())
+    void queriesLoadNoExcludedLibrary() throws Exception {
+        Process process = ChildJvm.of(
+                        "-XX:+BytecodeVerificationRemote", "-Xlog:class+load", ExcludedLibrariesTest.class.getName())
                 .redirectErrorStream(true)
                 .start();
         List<String> lines;
