@@ -87,7 +87,7 @@ final class PropertyDefaults implements BeanPostProcessor {
                 () -> DataSources.isTarn((String) properties.getPropertyValue("url")));
     }
 
-    /** Keeps Hibernate from preferring Calcite's Jackson 2, which cannot write {@code java.time} values on its own. */
+    /** Keeps Hibernate from preferring Iceberg's Jackson 2, which cannot write {@code java.time} values on its own. */
     private void setJsonMapper(BeanWrapper properties) {
         setDefault(
                 properties,
