@@ -2,6 +2,8 @@ package org.tarndb.txn;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
+import org.tarndb.txn.statement.StatementValues;
+import org.tarndb.storage.codec.LargeValue;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -90,6 +92,11 @@ public final class RowWriter {
         this.view = view;
         this.statement = statement;
         this.uniqueChecks = new UniqueChecks(view, statement);
+    }
+
+    /** Reads any column of a row that the statement has read or locked, in internal form. */
+    public @Nullable Object read(TableDef table, byte[] row, int ordinal) {
+        return statement.values().get(table, row, ordinal);
     }
 
     /** Inserts a row encoded in the table's layout. Assigns a row ID if the table has no primary key. */
@@ -252,7 +259,9 @@ public final class RowWriter {
     }
 
     /** Returns whether two versions of a row differ in a key that a foreign key could reference. */
-    private static boolean changesKeys(TableDef table, byte[] oldRow, byte[] newRow) {
+    private boolean changesKeys(TableDef table, byte[] before, byte[] after) {
+        byte[] oldRow = statement.values().attachKeys(table, before);
+        byte[] newRow = statement.values().attachKeys(table, after);
         if (table.hasPrimaryKey()
                 && !Arrays.equals(
                         table.keyCodec().keyOf(table.layout(), oldRow),
@@ -281,11 +290,12 @@ public final class RowWriter {
     public void update(TableDef planned, byte[] key, byte[] oldRow, byte[] newRow) {
         TableDef table = statement.currentTable(planned);
         byte[] originalKey = key;
+        byte[] keyed = statement.values().attachKeys(table, newRow);
         if (hasForeignKeys(table)) {
             originalKey = foreignKeys().originalKey(table, key);
-            foreignKeys().beforeUpdate(table, key, oldRow, newRow);
+            foreignKeys().beforeUpdate(table, key, statement.values().attachKeys(table, oldRow), keyed);
         }
-        byte[] newKey = table.hasPrimaryKey() ? table.keyCodec().keyOf(table.layout(), newRow) : key;
+        byte[] newKey = table.hasPrimaryKey() ? table.keyCodec().keyOf(table.layout(), keyed) : key;
         if (Arrays.equals(key, newKey)) {
             put(table, key, oldRow, newRow);
         } else {
@@ -325,7 +335,7 @@ public final class RowWriter {
         transaction.onRowWrite();
         TableDef table = statement.currentTable(planned);
         if (hasForeignKeys(table)) {
-            foreignKeys().beforeDelete(table, key, oldRow);
+            foreignKeys().beforeDelete(table, key, statement.values().attachKeys(table, oldRow));
         }
         remove(table, key, oldRow);
         recordMove(table, key, KeyMoves.DELETED);
@@ -351,7 +361,7 @@ public final class RowWriter {
         if (sameVersion(current, row)) {
             return new LockedRow(key, row);
         }
-        if (mode == LockMode.FOR_KEY_SHARE && own == null && current != null && keepsKeys(table, key, row, current)) {
+        if (mode == LockMode.FOR_KEY_SHARE && own == null && keepsKeys(table, key, row)) {
             return new LockedRow(key, row);
         }
         if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
@@ -368,9 +378,11 @@ public final class RowWriter {
     }
 
     /** Returns whether a changed row is still the same row, with the same keys. */
-    private boolean keepsKeys(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+    private boolean keepsKeys(TableDef table, byte[] key, byte[] oldRow) {
         LockKey row = LockKey.row(table.id(), key);
-        return !changesKeys(table, oldRow, newRow)
+        byte[] newRow = statement.keyedRowIn(statement.tip(), table, key);
+        return newRow != null
+                && !changesKeys(table, oldRow, newRow)
                 && (transaction.isolation() == IsolationLevel.READ_COMMITTED
                         ? statement.keyMoves(row).follow(row) == null
                         : !transaction.mayHaveMoved(row));
@@ -382,7 +394,7 @@ public final class RowWriter {
         for (int i = 0; current != planned && i < planned.columns().size(); i++) {
             SqlType type = planned.columns().get(i).type();
             Object value =
-                    type.baseType().kind() == TypeKind.ENUM ? current.layout().get(row, i) : null;
+                    type.baseType().kind() == TypeKind.ENUM ? read(current, row, i) : null;
             try {
                 if (value != null) {
                     type.format(value, ZoneOffset.UTC);
@@ -411,7 +423,9 @@ public final class RowWriter {
             transaction.advanceReadVersion(tip);
             byte[] row = newKey == null ? statement.rowIn(tip, table, key) : null;
             if (row != null) {
-                return new LockedRow(key, row);
+                // The weakest lock does not keep other writers from replacing the row's large values.
+                return new LockedRow(
+                        key, statement.values().in(tip, table).attach(table, row, i -> mode == LockMode.FOR_KEY_SHARE));
             }
             transaction.releaseLocksAfter(lockCount);
             if (newKey == null
@@ -430,11 +444,13 @@ public final class RowWriter {
         if (nested != null) {
             nested.beforeWrite(table, key, oldRow);
         }
-        byte[] stamped = transaction.stamp(table, newRow);
+        StatementValues.Separated separated = statement.values().separate(table, key, oldRow, newRow);
+        byte[] stamped = transaction.stamp(table, separated.row());
         RowConversion fills = table.fills();
         if (fills != null) {
             stamped = transaction.context().fill(fills, stamped, oldRow, statement.cancellation());
         }
+        stamped = LargeValue.attachAll(stamped, separated.added());
         lockUniqueKeys(table, key, oldRow, stamped);
         if (bulk == null) {
             statement.putRow(table, key, stamped);
@@ -456,11 +472,11 @@ public final class RowWriter {
             rowCheck = transaction.evaluator().checkOf(table);
             checkedTable = table;
         }
-        rowCheck.check(key, row);
+        rowCheck.check(key, statement.values().attach(table, row, rowCheck::reads));
     }
 
     private byte @Nullable [] checkedKey(IndexEntries index, byte[] rowKey, byte[] row) {
-        byte[] key = index.keyForWrite(rowKey, row);
+        byte[] key = index.keyForWrite(rowKey, statement.values().attach(index, row));
         if (key != null) {
             checkKeyLength(index.table(), key.length + rowKey.length);
         }
@@ -495,12 +511,12 @@ public final class RowWriter {
                 index.compile();
                 // Escaping can double the length of a value in a key.
                 if (newRow != null
-                        && (index.isComputed() || 2L * newRow.length + rowKey.length > StoreSpace.MAX_KEY_BYTES)) {
+                        && (index.isComputed() || LargeValue.isReferencedBy(newRow) || 2L * newRow.length + rowKey.length > StoreSpace.MAX_KEY_BYTES)) {
                     checkedKey(index, rowKey, newRow);
                 }
                 continue;
             }
-            byte[] oldKey = oldRow == null ? null : keyIfConstrained(index, index.keyIfComputable(oldRow));
+            byte[] oldKey = oldRow == null ? null : keyIfConstrained(index, index.keyIfComputable(statement.values().attach(index, oldRow)));
             byte[] newKey = newRow == null ? null : keyIfConstrained(index, checkedKey(index, rowKey, newRow));
             if (Arrays.equals(oldKey, newKey)) {
                 continue;

@@ -62,7 +62,7 @@ final class UniqueChecks {
         SortedStore own = transaction.changes().writeSet().changesOf(added.table.id());
         byte[] row = own.get(added.rowKey);
         // The statement may have changed the row again.
-        if (row != null && row != WriteSet.DELETED && Arrays.equals(added.index.keyIfComputable(row), added.key)) {
+        if (row != null && row != WriteSet.DELETED && Arrays.equals(added.index.keyIfComputable(statement.values().attach(added.index, row)), added.key)) {
             checkOwn(added, own);
             checkOthers(added, own);
         }
@@ -75,13 +75,17 @@ final class UniqueChecks {
         byte[] holder = own.isEmpty()
                 ? null
                 : DuplicateKeys.findDuplicate(
-                        transaction.writeSetIndexes().computableEntries(index, own), index, key, noRow);
+                        ownEntries(index, own), index, key, noRow);
         return holder != null ? holder : findConflict(statement.tip(), new AddedKey(table, index, key, noRow), own);
+    }
+
+    private SortedStore ownEntries(IndexEntries index, SortedStore own) {
+        return transaction.writeSetIndexes().computableEntries(index, own, statement.values().in(statement.tip(), index.table()));
     }
 
     private void checkOwn(AddedKey added, SortedStore own) {
         if (own.size() > 1) {
-            SortedStore entries = transaction.writeSetIndexes().computableEntries(added.index, own);
+            SortedStore entries = ownEntries(added.index, own);
             byte[] holder = DuplicateKeys.findDuplicate(entries, added.index, added.key, added.rowKey);
             if (holder != null) {
                 throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
@@ -142,7 +146,7 @@ final class UniqueChecks {
         // The rows may use a newer layout than the statement's table definition.
         TableDef table = Objects.requireNonNull(database.catalog().table(added.table.id()));
         IndexEntries entries = table.entries(Objects.requireNonNull(table.index(indexId)));
-        return hints.findHolder(entries, data.rows(), added.key, rowKey -> own.get(rowKey) != null);
+        return hints.findHolder(entries, data.rows(entries), added.key, rowKey -> own.get(rowKey) != null);
     }
 
     private static byte @Nullable [] findIn(SortedStore store, AddedKey added, SortedStore own) {

@@ -2,6 +2,7 @@ package org.tarndb.txn;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
+import org.tarndb.storage.version.DatabaseVersion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -170,7 +171,7 @@ public final class Upsert {
                     table,
                     forUpdate ? LockKey.row(table.id(), holder) : key.lock,
                     updateMode != null ? updateMode : key.index == null ? LockMode.KEY_CHECK : LockMode.SHARE);
-            byte[] row = newest(holder);
+            byte[] row = newest(holder, key.index);
             if (row != null && (key.index == null || Arrays.equals(key.index.keyIfComputable(row), key.lock.key()))) {
                 if (!forUpdate) {
                     transaction.releaseLocksAfter(lockCount);
@@ -186,12 +187,15 @@ public final class Upsert {
         if (key.index != null) {
             return writer.uniqueChecks().findHolder(table, key.index, key.lock.key());
         }
-        return newest(key.lock.key()) == null ? null : key.lock.key();
+        return newest(key.lock.key(), null) == null ? null : key.lock.key();
     }
 
-    private byte @Nullable [] newest(byte[] key) {
+    /** Returns the newest version of a row, with the large values that an index, if any, reads. */
+    private byte @Nullable [] newest(byte[] key, @Nullable IndexEntries index) {
+        DatabaseVersion tip = statement.tip();
         byte[] own = written(key);
-        return own == null ? statement.rowIn(statement.tip(), table, key) : own == WriteSet.DELETED ? null : own;
+        byte[] row = own == null ? statement.rowIn(tip, table, key) : own == WriteSet.DELETED ? null : own;
+        return index == null ? row : statement.values().in(tip, table).attachIfPresent(index, row);
     }
 
     private byte @Nullable [] written(byte[] key) {

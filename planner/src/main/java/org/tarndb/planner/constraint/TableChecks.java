@@ -29,11 +29,23 @@ public final class TableChecks {
 
     /** Returns the row validator. The table is passed in rather than stored because it is the weak key of the cache. */
     RowCheck of(TableDef table, EvaluationContext context) {
-        return (key, row) -> {
-            for (Check check : checks) {
-                if (!check.condition.isSatisfiedBy(table.layout(), row, context)) {
-                    throw violation(table, check, key, row);
+        return new RowCheck() {
+            @Override
+            public void check(byte[] key, byte[] row) {
+                for (Check check : checks) {
+                    if (check.def.notNull()
+                            ? table.layout().isNull(row, check.def.column(table))
+                            : !check.condition.isSatisfiedBy(table.layout(), row, context)) {
+                        throw violation(table, check, key, row);
+                    }
                 }
+            }
+
+            @Override
+            public boolean reads(int ordinal) {
+                return checks.stream()
+                        .anyMatch(check ->
+                                !check.def.notNull() && check.condition.columns().contains(ordinal));
             }
         };
     }

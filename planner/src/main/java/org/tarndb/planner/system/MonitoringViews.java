@@ -3,6 +3,7 @@ package org.tarndb.planner.system;
 import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
+import org.tarndb.storage.catalog.ColumnDef;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -198,6 +199,7 @@ final class MonitoringViews {
                         optional(
                                 s -> s.named.index(),
                                 (IndexEntries index) -> index.index().name()))
+                .text("column_name", optional(s -> s.named.column(), ColumnDef::name))
                 .text("engine", s -> s.engine.sqlName())
                 .bigint("entries", s -> s.named.store().size())
                 .bigint("memory_bytes", s -> s.status.heapBytes())

@@ -93,6 +93,11 @@ public sealed class IndexEntries permits TaskEntries {
                 || usesInExpression(ordinal);
     }
 
+    /** Returns whether deriving an entry needs the value of a column of {@link #table()}. */
+    public boolean reads(int ordinal) {
+        return usesColumn(ordinal);
+    }
+
     /** Returns whether a key expression or the predicate uses the column. */
     public boolean usesInExpression(int ordinal) {
         return isComputed && computed().uses(ordinal);

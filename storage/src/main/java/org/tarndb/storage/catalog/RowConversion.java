@@ -1,5 +1,7 @@
 package org.tarndb.storage.catalog;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,10 +88,10 @@ public final class RowConversion {
             ColumnDef column = ordinal == NO_COLUMN ? null : after.columns().get(ordinal);
             String label = column == null ? "" : after.name() + "." + column.name();
             return (row, argument) -> {
-                @Nullable Object[] values = before.layout().decode(row);
+                @Nullable Object[] values = before.layout().decodeInline(row);
                 if (column != null) {
                     values[ordinal] = Casts.assign(
-                            value == null ? values[ordinal] : value.apply(argument),
+                            value == null ? before.layout().get(row, ordinal) : value.apply(argument),
                             valueType == null ? before.columns().get(ordinal).type() : valueType,
                             column.type(),
                             label,
@@ -134,6 +136,18 @@ public final class RowConversion {
                     ? converterFrom(null, null, stored != null)
                     : converterFrom(row -> value.evaluate(before.layout(), row), value.type(), stored != null);
             return (row, original) -> converter.apply(row, row);
+        }
+
+        /** Returns the ordinals of the columns whose values the step needs. It keeps the others without reading them. */
+        private List<Integer> inputs() {
+            if (ordinal == NO_COLUMN || isFill()) {
+                return List.of();
+            }
+            return using == null
+                    ? List.of(ordinal)
+                    : ComputedKey.compiler()
+                            .compile(before, using, after.columns().get(ordinal), environment)
+                            .columns();
         }
 
         private RowLayout valueLayout() {
@@ -184,6 +198,9 @@ public final class RowConversion {
     /** Compiled lazily, so that a catalog can be loaded without an expression compiler. */
     private volatile @Nullable Compiled compiled;
 
+    /** The IDs of the columns that the steps and the checks read. Only rows with large values need them. */
+    private volatile @Nullable Set<Integer> inputIds;
+
     // Each task converts both versions of an updated row. A race only causes a miss.
     private @Nullable Converted newest;
     private @Nullable Converted older;
@@ -232,6 +249,27 @@ public final class RowConversion {
             compiled = result;
         }
         return result;
+    }
+
+    /** Returns whether converting or checking a row needs the value of the column with an ID. */
+    boolean reads(int columnId) {
+        Set<Integer> found = inputIds;
+        if (found == null) {
+            Set<Integer> ids = new HashSet<>();
+            steps.forEach(step -> step.inputs().forEach(ordinal -> ids.add(step.before.columnId(ordinal))));
+            compiled().checks.forEach(check -> check.columns().forEach(ordinal -> ids.add(target.columnId(ordinal))));
+            found = ids;
+            inputIds = found;
+        }
+        return found.contains(columnId);
+    }
+
+    /** Returns the IDs of the columns that get new values. A converted row refers to no large value of these. */
+    public List<Integer> rewrittenColumnIds() {
+        return steps.stream()
+                .filter(step -> step.ordinal != Step.NO_COLUMN)
+                .map(step -> step.before.columnId(step.ordinal))
+                .toList();
     }
 
     private RowLayout storedLayout() {

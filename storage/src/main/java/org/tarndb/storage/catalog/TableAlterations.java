@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,11 @@ public final class TableAlterations {
         boolean inKey = table.primaryKey().contains(ordinal)
                 || table.entries().stream().anyMatch(index -> index.usesColumn(ordinal));
         if (!Casts.isIdentity(before, type) || (inKey && !KeyCodec.haveSameEncoding(before, type))) {
+            return false;
+        }
+        // A large value outlives the row schema in which it was written, so its encoding must not change.
+        if (before.kind() == TypeKind.ARRAY
+                && before.baseType().width() != type.baseType().width()) {
             return false;
         }
         for (IndexEntries index : table.entries()) {

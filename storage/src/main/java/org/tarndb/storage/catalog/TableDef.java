@@ -289,6 +289,25 @@ public final class TableDef implements SchemaObject {
         return schemas.columns().get(ordinal).id();
     }
 
+    /** Returns the ordinal of the column with an {@linkplain #columnId ID}, or -1. */
+    public int ordinalOfId(int columnId) {
+        int ordinal = columns.size() - 1;
+        while (ordinal >= 0 && columnId(ordinal) != columnId) {
+            ordinal--;
+        }
+        return ordinal;
+    }
+
+    /** Returns whether a column is part of the primary key, of a foreign key or of the key of a unique index. */
+    public boolean isKeyColumn(int ordinal) {
+        return primaryKey.contains(ordinal)
+                || foreignKeys.stream().anyMatch(key -> key.columns().contains(ordinal))
+                || indexes.stream()
+                        .filter(IndexDef::unique)
+                        .flatMap(index -> index.columns().stream())
+                        .anyMatch(column -> column.ordinal() == ordinal);
+    }
+
     /** Returns the highest column ID ever assigned in this table, or -1 if there is none. */
     public int lastColumnId() {
         return schemas.lastColumnId();

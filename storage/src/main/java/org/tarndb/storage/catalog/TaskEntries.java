@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.codec.LargeValue;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.JobDef.Task.Kind;
@@ -75,6 +76,18 @@ final class TaskEntries extends IndexEntries {
     }
 
     @Override
+    public boolean reads(int ordinal) {
+        int columnId = source.columnId(ordinal);
+        TableDef target = conversion.target();
+        int kept = target.ordinalOfId(columnId);
+        return conversion.reads(columnId)
+                || (kept >= 0
+                        && (super.usesColumn(kept)
+                                || super.usesInExpression(kept)
+                                || (rekeyed && target.primaryKey().contains(kept))));
+    }
+
+    @Override
     public void compile() {
         conversion.compile();
         super.compile();
@@ -135,7 +148,7 @@ final class TaskEntries extends IndexEntries {
     @Override
     public byte[] value(byte[] row) {
         return kind == Kind.COPY
-                ? conversion.convert(row)
+                ? LargeValue.detachAll(conversion.convert(row))
                 : hasValues() ? super.value(conversion.convert(row)) : NO_VALUE;
     }
 

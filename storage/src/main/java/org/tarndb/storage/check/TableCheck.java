@@ -1,5 +1,8 @@
 package org.tarndb.storage.check;
 
+import org.tarndb.storage.codec.LargeValue;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -31,6 +34,7 @@ import org.tarndb.storage.version.TableVersion;
  * <ul>
  *   <li>all trees are structurally valid, and all runs have valid checksums, key order and Bloom filters;
  *   <li>each row is well formed, is stored under its primary key and satisfies NOT NULL constraints;
+ *   <li>the large values are exactly those that the rows refer to;
  *   <li>each index contains exactly the entries derived from the rows, up to the build cursor during a build;
  *   <li>unique indexes contain no duplicates;
  *   <li>all keys referenced by foreign keys exist.
@@ -69,7 +73,7 @@ public final class TableCheck {
 
     /** Checks that every row of a table from the version's catalog satisfies a foreign key. */
     public static CheckResult checkForeignKey(DatabaseVersion version, TableDef table, ForeignKeyDef key) {
-        SortedStore rows = Objects.requireNonNull(version.table(table.id())).rows();
+        SortedStore rows = Objects.requireNonNull(version.table(table.id())).rows(table, key.columns()::contains);
         return ReferenceCheck.check(version, table, rows, key, Cancellation.never());
     }
 
@@ -84,7 +88,7 @@ public final class TableCheck {
                 results.add(reportCorruption(
                         key.name(),
                         "foreign key",
-                        () -> ReferenceCheck.check(database, table, version.rows(), key, cancellation)));
+                        () -> ReferenceCheck.check(database, table, version.rows(table, key.columns()::contains), key, cancellation)));
             }
         }
         return results;
@@ -105,13 +109,15 @@ public final class TableCheck {
         Problems problems = new Problems();
         checkStructure(version.rows(), null, problems);
         Cursor<byte[]> rows = version.rows().cursor(KeyRange.all());
+        Map<Integer, Long> references = new HashMap<>();
         long count = 0;
         while (rows.next()) {
             count = countAndCheckCancellation(count);
             if (!table.layout().isWellFormed(rows.value())) {
                 problems.add("row " + table.describeKey(rows.key()) + " does not match the table's row layout");
-            } else if (table.hasPrimaryKey()
-                    && !Arrays.equals(rows.key(), table.keyCodec().keyOf(table.layout(), rows.value()))) {
+            } else if (!checkReferences(rows, references)) {
+                problems.add("a large value of row " + table.describeKey(rows.key()) + " is missing or damaged");
+            } else if (table.hasPrimaryKey() && !Arrays.equals(rows.key(), primaryKeyOf(rows.value()))) {
                 problems.add("row stored under key " + table.describeKey(rows.key()) + " has a different primary key");
             } else {
                 checkNulls(rows, problems);
@@ -120,7 +126,37 @@ public final class TableCheck {
         if (count != version.rows().size()) {
             problems.add("expected " + version.rows().size() + " rows, found " + count);
         }
+        for (int columnId : version.largeValues().columnIds()) {
+            checkLargeValues(version.largeValues().store(columnId), references.getOrDefault(columnId, 0L), problems);
+        }
         return problems.result(table.name().toString(), count, "rows");
+    }
+
+    private byte[] primaryKeyOf(byte[] row) {
+        return table.keyCodec()
+                .keyOf(table.layout(), version.largeValues().attach(table, row, table.primaryKey()::contains));
+    }
+
+    /** Returns whether the large values of a row are intact, and counts them by column ID. */
+    private boolean checkReferences(Cursor<byte[]> row, Map<Integer, Long> counts) {
+        boolean intact = true;
+        for (LargeValue value : table.layout().largeValues(row.value())) {
+            cancellation.throwIfCancelled();
+            counts.merge(value.columnId(), 1L, Long::sum);
+            intact &= version.largeValues().find(value) != null;
+        }
+        return intact;
+    }
+
+    private void checkLargeValues(SortedStore values, long references, Problems problems) {
+        checkStructure(values, null, problems);
+        long count = 0;
+        for (Cursor<byte[]> cursor = values.uncachedCursor(KeyRange.all()); cursor.next(); count++) {
+            cancellation.throwIfCancelled();
+        }
+        if (count != references || count != values.size()) {
+            problems.add("found " + count + " of " + values.size() + " large values for " + references + " references");
+        }
     }
 
     private void checkNulls(Cursor<byte[]> rows, Problems problems) {
@@ -193,8 +229,9 @@ public final class TableCheck {
             if (!table.layout().isWellFormed(rows.value())) {
                 return false;
             }
-            byte[] entry = index.entry(rows.value(), rows.key());
-            difference += entry == null ? 0 : hash(entry, index.value(rows.value()));
+            byte[] row = version.largeValues().attach(index, rows.value());
+            byte[] entry = index.entry(row, rows.key());
+            difference += entry == null ? 0 : hash(entry, index.value(row));
         }
         for (Cursor<byte[]> entries = indexVersion.entries().cursor(KeyRange.all()); entries.next(); ) {
             count = countAndCheckCancellation(count);
@@ -229,7 +266,7 @@ public final class TableCheck {
                 expected++;
                 continue; // Already reported by checkRows().
             }
-            byte[] entry = index.entry(rows.value(), rows.key());
+            byte[] entry = index.entry(version.largeValues().attach(index, rows.value()), rows.key());
             if (entry != null) {
                 expected++;
                 compare(index, rows, indexVersion.entries().get(entry), problems);
@@ -244,7 +281,7 @@ public final class TableCheck {
     private void compare(IndexEntries index, Cursor<byte[]> row, byte @Nullable [] value, Problems problems) {
         if (value == null) {
             problems.add("row " + table.describeKey(row.key()) + " has no entry");
-        } else if (!Arrays.equals(value, index.value(row.value()))) {
+        } else if (!Arrays.equals(value, index.value(version.largeValues().attach(index, row.value())))) {
             problems.add(
                     "included values in the entry of row " + table.describeKey(row.key()) + " do not match the row");
         }
@@ -259,7 +296,7 @@ public final class TableCheck {
             if (row == null
                     || !indexVersion.cursor().covers(rowKey)
                     || !table.layout().isWellFormed(row)
-                    || !Arrays.equals(index.entry(row, rowKey), entries.key())) {
+                    || !Arrays.equals(index.entry(version.largeValues().attach(index, row), rowKey), entries.key())) {
                 problems.add("entry " + index.describe(entries.key()) + " of row " + table.describeKey(rowKey)
                         + " has no matching row");
             }
@@ -368,7 +405,7 @@ public final class TableCheck {
                 if (count % ROWS_BETWEEN_CHECKS == 0) {
                     cancellation.throwIfCancelled();
                 }
-                if (table.layout().isWellFormed(cursor.value()) && !codec.hasNull(cursor.value())) {
+                if (table.layout().isWellFormed(LargeValue.detachAll(cursor.value())) && !codec.hasNull(cursor.value())) {
                     references++;
                     byte[] referencedKey = codec.keyOf(cursor.value());
                     if (referencedKey == null

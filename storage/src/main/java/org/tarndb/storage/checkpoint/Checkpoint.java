@@ -31,7 +31,7 @@ import org.tarndb.storage.version.TableVersion;
 
 /** The contents of a checkpoint manifest, whose format is specified in docs/internals/file-format.md. Thread-safe. */
 public final class Checkpoint {
-    private static final SectionType SECTION_TYPE = new SectionType("TARN-CKP", 3, "checkpoint manifest");
+    private static final SectionType SECTION_TYPE = new SectionType("TARN-CKP", 4, "checkpoint manifest");
 
     private final long sequence;
     private final DatabaseVersion version;
@@ -97,6 +97,10 @@ public final class Checkpoint {
         for (TableDef table : version.catalog().tables()) {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
             StoreCodec.write(out.putVarint(table.id()), data.rows());
+            out.putVarint(data.largeValues().columnIds().size());
+            for (int columnId : data.largeValues().columnIds()) {
+                StoreCodec.write(out.putVarint(columnId), data.largeValues().store(columnId));
+            }
             out.putVarint(table.storedIndexes().size());
             for (IndexDef definition : table.storedIndexes()) {
                 IndexVersion index = Objects.requireNonNull(data.index(definition.id()));
@@ -177,6 +181,9 @@ public final class Checkpoint {
 
     private static TableVersion readTable(ByteReader in, RunDirectory directory) {
         TableVersion table = TableVersion.empty().withRows(StoreCodec.read(in, directory));
+        for (int i = in.getCount(); i > 0; i--) {
+            table = table.withLargeValues(table.largeValues().with(in.getInt(), StoreCodec.read(in, directory)));
+        }
         for (int i = in.getCount(); i > 0; i--) {
             IndexVersion index = new IndexVersion(in.getVarint(), StoreCodec.read(in, directory), readCursor(in));
             table = table.withIndex(index.isComplete() ? index : index.withWrittenKeys(StoreCodec.read(in, directory)));

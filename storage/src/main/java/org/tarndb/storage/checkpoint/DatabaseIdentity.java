@@ -15,7 +15,7 @@ import org.tarndb.storage.format.SectionType;
  */
 final class DatabaseIdentity {
     /** Raise the version for a change that numbered fields cannot express, so that other releases reject the database. */
-    static final SectionType SECTION_TYPE = new SectionType("TARN-DB\n", 6, "database identity");
+    static final SectionType SECTION_TYPE = new SectionType("TARN-DB\n", 7, "database identity");
 
     static final String FILE_NAME = "tarn.identity";
     static final String TEMPORARY_NAME = FILE_NAME + ".tmp";

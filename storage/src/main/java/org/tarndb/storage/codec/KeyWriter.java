@@ -98,6 +98,7 @@ public final class KeyWriter {
         if (type.representation() == Representation.LONG) {
             putInteger(type, reader.getLong(row, column));
         } else if (reader instanceof RowFormat format
+                && !format.isReference(row, column)
                 && (type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR)) {
             putEscaped(row, format.variableStart(row, column), format.variableEnd(row, column));
         } else {

@@ -1,5 +1,6 @@
 package org.tarndb.storage.codec;
 
+import java.util.ArrayList;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -23,7 +24,10 @@ import org.tarndb.storage.type.TypeKind;
  *
  * <p>Numbers are big-endian. Each variable-width column has an end offset of {@code w} bytes (1, 2 or 4), relative to
  * the first variable-width value. A NULL value is zero-filled if its width is fixed and empty otherwise. A stored
- * row ends with a {@linkplain RowLayout#stamp stamp} and any {@linkplain RowLayout#withFill fills}. Immutable.
+ * row ends with a {@linkplain RowLayout#stamp stamp} and any {@linkplain RowLayout#withFill fills}.
+ *
+ * <p>In a row with {@linkplain LargeValue large values}, the first byte has flags, {@code w} is 4, and the top bit of an
+ * end offset marks a reference. Immutable.
  */
 final class RowFormat implements RowReader {
     static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -32,6 +36,14 @@ final class RowFormat implements RowReader {
     static final int WIDTH_OFFSET = 0;
     static final int SCHEMA_OFFSET = 1;
     static final int NULLS_OFFSET = 3;
+
+    // The parts of the byte at WIDTH_OFFSET.
+    private static final int WIDTH_MASK = 7;
+    static final byte HAS_REFERENCES = 8;
+    static final byte HAS_ATTACHMENTS = 16;
+
+    /** The bit in the first byte of an end offset that marks a reference. */
+    private static final byte IS_REFERENCE = Byte.MIN_VALUE;
 
     /** The start of a fill. It cannot occur in a stamp, because no varint of several bytes ends with zero. */
     static final short FILL_MARKER = (short) 0x8000;
@@ -124,9 +136,33 @@ final class RowFormat implements RowReader {
     @Override
     public Object getObject(byte[] row, int column) {
         int offset = positions[column];
-        return offset >= 0
-                ? types[column].decode(row, offset, offset + widths[column])
-                : types[column].decode(row, variableStart(row, column), variableEnd(row, column));
+        if (offset >= 0) {
+            return types[column].decode(row, offset, offset + widths[column]);
+        }
+        LargeValue large = largeValue(row, column);
+        return large == null
+                ? types[column].decode(row, variableStart(row, column), variableEnd(row, column))
+                : large.decode(types[column]);
+    }
+
+    @Override
+    public @Nullable LargeValue largeValue(byte[] row, int column) {
+        return isReference(row, column)
+                ? LargeValue.read(row, variableStart(row, column), variableEnd(row, column))
+                : null;
+    }
+
+    boolean isReference(byte[] row, int column) {
+        return row[WIDTH_OFFSET] > WIDTH_MASK
+                && positions[column] < 0
+                && row[fixedEnd + Integer.BYTES * ~positions[column]] < 0;
+    }
+
+    /** Returns the size of a variable-width value that is not a reference, and otherwise 0. */
+    int inlineBytes(byte[] row, int column) {
+        return positions[column] >= 0 || isReference(row, column)
+                ? 0
+                : variableEnd(row, column) - variableStart(row, column);
     }
 
     /** Returns the start offset of a variable-width column. */
@@ -141,32 +177,33 @@ final class RowFormat implements RowReader {
     }
 
     private int variablePart(byte[] row) {
-        return fixedEnd + row[WIDTH_OFFSET] * variableColumns;
+        return fixedEnd + (row[WIDTH_OFFSET] & WIDTH_MASK) * variableColumns;
     }
 
     private int end(byte[] row, int variableIndex) {
-        int width = row[WIDTH_OFFSET];
+        int width = row[WIDTH_OFFSET] & WIDTH_MASK;
         int offset = fixedEnd + width * variableIndex;
         return switch (width) {
             case 1 -> row[offset] & 0xFF;
             case 2 -> (short) SHORT.get(row, offset) & 0xFFFF;
-            default -> (int) INT.get(row, offset);
+            default -> (int) INT.get(row, offset) & Integer.MAX_VALUE;
         };
     }
 
-    /** Returns whether the row's length and offsets are consistent, so that reads stay in bounds. */
+    /** Returns whether a row without attachments has a consistent length and offsets, so that reads stay in bounds. */
     boolean isWellFormed(byte[] row) {
         if (row.length < fixedEnd) {
             return false;
         }
-        int width = row[WIDTH_OFFSET];
+        int width = row[WIDTH_OFFSET] == (HAS_REFERENCES | Integer.BYTES) ? Integer.BYTES : row[WIDTH_OFFSET];
         if ((width != 1 && width != 2 && width != 4) || row.length < fixedEnd + width * variableColumns) {
             return false;
         }
         int last = 0;
         for (int i = 0; i < variableColumns; i++) {
             int end = end(row, i);
-            if (end < last) {
+            boolean marked = width == Integer.BYTES && row[fixedEnd + width * i] < 0;
+            if (end < last || (marked && (row[WIDTH_OFFSET] == width || end - last < LargeValue.KEY_OFFSET))) {
                 return false;
             }
             last = end;
@@ -209,20 +246,27 @@ final class RowFormat implements RowReader {
     byte[] encode(int schemaId, @Nullable Object[] values) {
         byte[][] variable = new byte[variableColumns][];
         long variableBytes = 0;
+        long largeBytes = 0;
         for (int i = 0; i < types.length; i++) {
             if (positions[i] < 0) {
                 Object value = values[i];
-                byte[] bytes = value == null ? EMPTY : types[i].encode(value);
+                byte[] bytes;
+                if (value instanceof LargeValue large) {
+                    bytes = large.reference;
+                    largeBytes += large.sizeBytes();
+                } else {
+                    bytes = value == null ? EMPTY : types[i].encode(value);
+                }
                 variable[~positions[i]] = bytes;
                 variableBytes += bytes.length;
             }
         }
-        if (variableBytes > SqlType.MAX_LENGTH) {
+        if (variableBytes + largeBytes > SqlType.MAX_LENGTH) {
             throw new TarnException(
                     ErrorCode.LIMIT_EXCEEDED,
-                    "row is too big: size " + variableBytes + ", maximum size " + SqlType.MAX_LENGTH);
+                    "row is too big: size " + (variableBytes + largeBytes) + ", maximum size " + SqlType.MAX_LENGTH);
         }
-        int width = variableBytes < 1 << 8 ? 1 : variableBytes < 1 << 16 ? 2 : 4;
+        int width = largeBytes > 0 || variableBytes >= 1 << 16 ? 4 : variableBytes >= 1 << 8 ? 2 : 1;
         byte[] row = new byte[fixedEnd + width * variable.length + (int) variableBytes];
         row[WIDTH_OFFSET] = (byte) width;
         SHORT.set(row, SCHEMA_OFFSET, (short) schemaId);
@@ -235,7 +279,21 @@ final class RowFormat implements RowReader {
             }
         }
         putVariable(row, fixedEnd, width, variable);
-        return row;
+        return largeBytes == 0 ? row : markReferences(row, values);
+    }
+
+    private byte[] markReferences(byte[] row, @Nullable Object[] values) {
+        List<LargeValue> attached = new ArrayList<>();
+        row[WIDTH_OFFSET] |= HAS_REFERENCES;
+        for (int i = 0; i < types.length; i++) {
+            if (values[i] instanceof LargeValue large) {
+                row[fixedEnd + Integer.BYTES * ~positions[i]] |= IS_REFERENCE;
+                if (large.isAttached()) {
+                    attached.add(large);
+                }
+            }
+        }
+        return LargeValue.attachAll(row, attached);
     }
 
     private static void putVariable(byte[] row, int fixedEnd, int width, byte[][] variable) {

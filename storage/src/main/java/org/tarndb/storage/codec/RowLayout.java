@@ -1,5 +1,8 @@
 package org.tarndb.storage.codec;
 
+import java.util.stream.IntStream;
+import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -49,7 +52,7 @@ public final class RowLayout implements RowReader {
     /**
      * Encodes a row in the current schema.
      *
-     * @param values one value per column in internal form, already cast to the column's type
+     * @param values one value per column in internal form, already cast to the column's type, or a {@link LargeValue}
      * @throws TarnException LIMIT_EXCEEDED if the row exceeds 1 GiB; INVALID_PARAMETER_VALUE if a string is not valid
      *     Unicode
      */
@@ -58,7 +61,7 @@ public final class RowLayout implements RowReader {
     }
 
     /**
-     * Returns a copy of a row that ends with the ID of the transaction and the number of the statement that write it.
+     * Returns a copy of a row without attachments that ends with the transaction ID and the number of its statement.
      * Like PostgreSQL's {@code xmin} and {@code cmin}, the stamp distinguishes versions of a row that have the same values.
      */
     public byte[] stamp(byte[] row, long epoch, long number, long statement) {
@@ -76,7 +79,8 @@ public final class RowLayout implements RowReader {
     public boolean sameValues(byte @Nullable [] row, byte @Nullable [] other) {
         return row == null || other == null || !canRead(row) || !canRead(other)
                 ? sameVersion(row, other)
-                : Arrays.equals(row, 0, valuesEnd(row), other, 0, valuesEnd(other));
+                : Arrays.equals(
+                        LargeValue.detachAll(row), 0, valuesEnd(row), LargeValue.detachAll(other), 0, valuesEnd(other));
     }
 
     private int valuesEnd(byte[] row) {
@@ -85,11 +89,14 @@ public final class RowLayout implements RowReader {
 
     /**
      * Returns whether two reads of one row key found the same version of the row, or both found no row. A {@linkplain
-     * #withFill fill} does not create a new version.
+     * #withFill fill} or an attachment does not create a new version.
      */
     public static boolean sameVersion(byte @Nullable [] row, byte @Nullable [] other) {
         if (row == null || other == null) {
             return row == other;
+        }
+        if (LargeValue.hasAttachments(row) || LargeValue.hasAttachments(other)) {
+            return sameVersion(LargeValue.detachAll(row), LargeValue.detachAll(other));
         }
         int common = Arrays.mismatch(row, other);
         return common < 0
@@ -99,18 +106,23 @@ public final class RowLayout implements RowReader {
 
     /** Returns a copy of a stamped row, followed by a value that only a job's conversion reads. */
     public static byte[] withFill(byte[] row, long fillId, byte[] value) {
-        int valueStart = row.length + RowFormat.FILL_HEADER_BYTES;
-        return ByteBuffer.allocate(valueStart + value.length)
-                .put(row)
+        int start = LargeValue.attachmentsStart(row);
+        int end = start + RowFormat.FILL_HEADER_BYTES + value.length;
+        ByteBuffer filled = ByteBuffer.allocate(end + row.length - start)
+                .put(row, 0, start)
                 .putShort(RowFormat.FILL_MARKER)
                 .putLong(fillId)
                 .putInt(value.length)
-                .put(value)
-                .array();
+                .put(value);
+        if (start < row.length) {
+            filled.put(row, start, row.length - start - Integer.BYTES).putInt(end);
+        }
+        return filled.array();
     }
 
     /** Returns the value that {@link #withFill} has appended to a row under an ID, or null. */
-    public byte @Nullable [] fill(byte[] row, long fillId) {
+    public byte @Nullable [] fill(byte[] stored, long fillId) {
+        byte[] row = LargeValue.detachAll(stored);
         int start = RowFormat.stampEnd(row, valuesEnd(row));
         for (int end; start < row.length; start = end) {
             end = (int) RowFormat.fillEnd(row, start);
@@ -184,6 +196,54 @@ public final class RowLayout implements RowReader {
     @Override
     public @Nullable Object get(byte[] row, int column) {
         return reader(row).get(row, column);
+    }
+
+    @Override
+    public @Nullable LargeValue largeValue(byte[] row, int column) {
+        return LargeValue.isReferencedBy(row) ? reader(row).largeValue(row, column) : null;
+    }
+
+    /** Returns the large values in a row's current columns. */
+    public List<LargeValue> largeValues(byte[] row) {
+        return LargeValue.isReferencedBy(row)
+                ? IntStream.range(0, columns())
+                        .mapToObj(column -> largeValue(row, column))
+                        .filter(Objects::nonNull)
+                        .toList()
+                : List.of();
+    }
+
+    /** Returns the total size of the large values in the selected columns of a row. */
+    public long largeValueBytes(byte[] row, IntPredicate selected) {
+        long bytes = 0;
+        for (int i = 0; LargeValue.isReferencedBy(row) && i < columns(); i++) {
+            LargeValue value = selected.test(i) ? largeValue(row, i) : null;
+            bytes += value == null ? 0 : value.sizeBytes();
+        }
+        return bytes;
+    }
+
+    /** Returns the size of a variable-width value that a row of the current schema contains itself, and otherwise 0. */
+    public int inlineBytes(byte[] row, int column) {
+        return schemaId(row) == schemaId ? current.inlineBytes(row, column) : 0;
+    }
+
+    /** Returns a value that has {@link #inlineBytes} as an attached large value with a key. */
+    public LargeValue toLargeValue(byte[] row, int column, int columnId, byte[] key) {
+        return LargeValue.of(columnId, key, row, current.variableStart(row, column), current.variableEnd(row, column));
+    }
+
+    /** Decodes a row like {@link #decode}, but returns each {@link LargeValue} as such, for {@link #encode} to keep. */
+    public @Nullable Object[] decodeInline(byte[] row) {
+        if (!LargeValue.isReferencedBy(row)) {
+            return decode(row);
+        }
+        @Nullable Object[] values = new @Nullable Object[columns()];
+        for (int i = 0; i < values.length; i++) {
+            LargeValue large = largeValue(row, i);
+            values[i] = large != null ? large : get(row, i);
+        }
+        return values;
     }
 
     /** Decodes all columns of a row into internal form. */
@@ -271,6 +331,12 @@ public final class RowLayout implements RowReader {
         public @Nullable Object get(byte[] row, int column) {
             int source = sources[column];
             return source < 0 ? missingValues[column] : stored.get(row, source);
+        }
+
+        @Override
+        public @Nullable LargeValue largeValue(byte[] row, int column) {
+            int source = sources[column];
+            return source < 0 ? null : stored.largeValue(row, source);
         }
 
         private Object missingValue(int column) {

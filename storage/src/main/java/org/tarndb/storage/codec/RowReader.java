@@ -2,7 +2,10 @@ package org.tarndb.storage.codec;
 
 import org.jspecify.annotations.Nullable;
 
-/** A reader for individual columns of encoded rows. Implementations are immutable. */
+/**
+ * A reader for individual columns of encoded rows. A {@link LargeValue} can be read only if it is attached to the row.
+ * Implementations are immutable.
+ */
 public interface RowReader {
     boolean isNull(byte[] row, int column);
 
@@ -21,4 +24,8 @@ public interface RowReader {
     /** Reads a column in internal form, or returns null for NULL. */
     @Nullable
     Object get(byte[] row, int column);
+
+    /** Returns a column's value if it is stored outside the row, and otherwise null. */
+    @Nullable
+    LargeValue largeValue(byte[] row, int column);
 }

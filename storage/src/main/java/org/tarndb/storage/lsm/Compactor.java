@@ -28,7 +28,7 @@ final class Compactor {
     private final Deque<Compaction> started = new ArrayDeque<>();
 
     /** The IDs of the stores that are waiting for a full compaction. */
-    private final Set<Long> fullTargets = new HashSet<>();
+    private final Set<NamedStore.Id> fullTargets = new HashSet<>();
 
     private final Set<Compaction> full = new HashSet<>();
 

@@ -189,10 +189,10 @@ public final class StoreMaintenance implements AutoCloseable {
 
     /** Dumps the memtables that only old read snapshots retain, once they exceed the dump threshold together. */
     public void dumpSnapshots(Collection<DatabaseVersion> snapshots, Runnable pacer) {
-        Map<Long, SortedStore> current = new HashMap<>();
+        Map<NamedStore.Id, SortedStore> current = new HashMap<>();
         NamedStore.allOf(confirmed()).forEach(named -> current.put(named.id(), named.store()));
         List<NamedStore> stale = new ArrayList<>();
-        Map<Long, SortedStore> counted = new HashMap<>();
+        Map<NamedStore.Id, SortedStore> counted = new HashMap<>();
         long staleBytes = 0;
         for (DatabaseVersion snapshot : snapshots.stream()
                 .sorted(Comparator.comparingLong(DatabaseVersion::csn))

@@ -55,7 +55,7 @@ public final class StoreManager {
                         options,
                         Path.of(""),
                         SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid))
-                : HEAP;
+                : new StoreManager(options, null);
     }
 
     /** Returns whether tables can use the LSM engine. */
@@ -86,6 +86,11 @@ public final class StoreManager {
     /** Returns the heap size of undumped changes at which a dump starts. */
     public long memtableBytes() {
         return options.memtableBytes() == 0 ? HeapBudget.memtableBytes() : options.memtableBytes();
+    }
+
+    /** Returns the size from which a new value is stored outside its row. */
+    public int largeValueBytes() {
+        return options.largeValueBytes();
     }
 
     public TableEngine engineOf(TableDef table) {

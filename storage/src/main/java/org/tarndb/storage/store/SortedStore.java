@@ -1,5 +1,6 @@
 package org.tarndb.storage.store;
 
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,9 +33,33 @@ public final class SortedStore {
     /** The size of the memtable that this store gave up in a dump, which its predecessors may still retain. */
     private long releasedBytes;
 
+    /** The function that the values of a {@linkplain #mapped view} pass through. */
+    private final @Nullable UnaryOperator<byte[]> mapper;
+
     SortedStore(Representation representation, long size) {
+        this(representation, size, null);
+    }
+
+    private SortedStore(Representation representation, long size, @Nullable UnaryOperator<byte[]> mapper) {
         this.representation = representation;
         this.size = size;
+        this.mapper = mapper;
+    }
+
+    /**
+     * Returns a view whose lookups, cursors and differences pass each value through a function. The view must not be
+     * edited or stored. Like a cursor, it retains the current memtable.
+     */
+    public SortedStore mapped(UnaryOperator<byte[]> function) {
+        return new SortedStore(representation, size, function);
+    }
+
+    byte @Nullable [] map(byte @Nullable [] value) {
+        return mapper == null || value == null ? value : mapper.apply(value);
+    }
+
+    private Cursor<byte[]> map(Cursor<byte[]> cursor) {
+        return mapper == null ? cursor : new MappedCursor(cursor, mapper);
     }
 
     public static SortedStore empty() {
@@ -51,7 +76,7 @@ public final class SortedStore {
     }
 
     public byte @Nullable [] get(byte[] key) {
-        return representation.get(key);
+        return map(representation.get(key));
     }
 
     /** Returns an ascending cursor over the range. */
@@ -60,7 +85,7 @@ public final class SortedStore {
     }
 
     public Cursor<byte[]> cursor(KeyRange range, boolean descending) {
-        return representation.cursor(range, descending, null);
+        return map(representation.cursor(range, descending, null));
     }
 
     /** Returns an ascending cursor that bypasses the block cache, for a long scan that is not repeated. */
@@ -69,7 +94,7 @@ public final class SortedStore {
     }
 
     public Cursor<byte[]> uncachedCursor(KeyRange range, boolean descending) {
-        return representation.uncachedCursor(range, descending);
+        return map(representation.uncachedCursor(range, descending));
     }
 
     /** Returns the index entries with a key, using Bloom filters. The key must include all key columns of the index. */
@@ -114,7 +139,8 @@ public final class SortedStore {
      * @param cancellationCheck called periodically while unchanged entries are skipped; throws to cancel
      */
     public DiffCursor<byte[]> changesSince(SortedStore older, KeyRange range, Runnable cancellationCheck) {
-        return StoreDiff.between(older.representation, representation, range, cancellationCheck);
+        DiffCursor<byte[]> changes = StoreDiff.between(older.representation, representation, range, cancellationCheck);
+        return mapper == null && older.mapper == null ? changes : new MappedCursor.Diff(changes, older, this);
     }
 
     /** Returns whether two versions of a store are at most one dump apart. */

@@ -1,5 +1,6 @@
 package org.tarndb.storage.version;
 
+import org.tarndb.storage.catalog.ColumnDef;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -15,19 +16,26 @@ import org.tarndb.storage.store.SortedStore;
 /**
  * A store of a database version with the catalog objects that it belongs to.
  *
- * @param index the index, or null for the table's rows
+ * @param index the index, or null for the table's rows and large values
  * @param isWrittenKeys whether the store holds {@link IndexVersion#writtenKeys} instead of the index's entries
+ * @param columnId the column whose {@link LargeValues} the store holds, or null
  */
-public record NamedStore(TableDef table, @Nullable IndexEntries index, SortedStore store, boolean isWrittenKeys) {
-    public NamedStore(TableDef table, @Nullable IndexEntries index, SortedStore store) {
-        this(table, index, store, false);
+public record NamedStore(
+        TableDef table,
+        @Nullable IndexEntries index,
+        SortedStore store,
+        boolean isWrittenKeys,
+        @Nullable Integer columnId) {
+    /** The identity of a store in all versions. */
+    public record Id(long objectId, boolean isWrittenKeys, @Nullable Integer columnId) {}
+
+    public Id id() {
+        return new Id(index == null ? table.id() : index.index().id(), isWrittenKeys, columnId);
     }
 
-    /** Returns the object ID of the index or the table, negated for written keys. */
-    public long id() {
-        return index == null
-                ? table.id()
-                : isWrittenKeys ? -index.index().id() : index.index().id();
+    /** Returns the column whose large values the store holds, or null. */
+    public @Nullable ColumnDef column() {
+        return columnId == null ? null : table.columns().get(table.ordinalOfId(columnId));
     }
 
     /** Returns the stores of all tables and indexes, including indexes that are being built. */
@@ -42,12 +50,15 @@ public record NamedStore(TableDef table, @Nullable IndexEntries index, SortedSto
         List<NamedStore> stores = new ArrayList<>();
         if (table != null) {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
-            stores.add(new NamedStore(table, null, data.rows()));
+            stores.add(new NamedStore(table, null, data.rows(), false, null));
+            for (int columnId : data.largeValues().columnIds()) {
+                stores.add(new NamedStore(table, null, data.largeValues().store(columnId), false, columnId));
+            }
             for (IndexEntries index : table.entries()) {
                 IndexVersion contents = indexOf(data, index);
-                stores.add(new NamedStore(table, index, contents.entries()));
+                stores.add(new NamedStore(table, index, contents.entries(), false, null));
                 if (contents.writtenKeys() != SortedStore.empty()) {
-                    stores.add(new NamedStore(table, index, contents.writtenKeys(), true));
+                    stores.add(new NamedStore(table, index, contents.writtenKeys(), true, null));
                 }
             }
         }
@@ -60,18 +71,20 @@ public record NamedStore(TableDef table, @Nullable IndexEntries index, SortedSto
         for (NamedStore named : allOf(version)) {
             long tableId = named.table.id();
             TableVersion data = Objects.requireNonNull(result.table(tableId));
-            SortedStore store = replacement.apply(named);
-            result = result.withTable(
-                    tableId,
-                    named.index == null
-                            ? data.withRows(store)
-                            : data.withIndex(named.replaceIn(indexOf(data, named.index), store)));
+            result = result.withTable(tableId, named.replaceIn(data, replacement.apply(named)));
         }
         return result.withCsnsOf(version);
     }
 
-    private IndexVersion replaceIn(IndexVersion contents, SortedStore replacement) {
-        return isWrittenKeys ? contents.withWrittenKeys(replacement) : contents.withEntries(replacement);
+    private TableVersion replaceIn(TableVersion data, SortedStore replacement) {
+        if (index == null) {
+            return columnId == null
+                    ? data.withRows(replacement)
+                    : data.withLargeValues(data.largeValues().with(columnId, replacement));
+        }
+        IndexVersion contents = indexOf(data, index);
+        return data.withIndex(
+                isWrittenKeys ? contents.withWrittenKeys(replacement) : contents.withEntries(replacement));
     }
 
     private static IndexVersion indexOf(TableVersion data, IndexEntries index) {
@@ -87,6 +100,9 @@ public record NamedStore(TableDef table, @Nullable IndexEntries index, SortedSto
                 TableVersion data = version.table(table.id());
                 if (data != null && (previous == null || previous.table(table.id()) != data)) {
                     stores.add(data.rows());
+                    for (int columnId : data.largeValues().columnIds()) {
+                        stores.add(data.largeValues().store(columnId));
+                    }
                     for (IndexVersion index : data.indexes()) {
                         stores.add(index.entries());
                         stores.add(index.writtenKeys());

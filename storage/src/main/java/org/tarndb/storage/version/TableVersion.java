@@ -1,20 +1,24 @@
 package org.tarndb.storage.version;
 
+import org.tarndb.storage.catalog.IndexEntries;
+import java.util.function.IntPredicate;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 
-/** The rows of a table and the entries of its indexes in one version. Immutable. */
+/** The rows of a table, their large values and the entries of its indexes in one version. Immutable. */
 public final class TableVersion {
     private static final IndexVersion[] NO_INDEXES = {};
-    private static final TableVersion EMPTY = new TableVersion(SortedStore.empty(), NO_INDEXES);
+    private static final TableVersion EMPTY = new TableVersion(SortedStore.empty(), LargeValues.NONE, NO_INDEXES);
 
     private final SortedStore rows;
+    private final LargeValues largeValues;
     private final IndexVersion[] indexes;
 
-    private TableVersion(SortedStore rows, IndexVersion[] indexes) {
+    private TableVersion(SortedStore rows, LargeValues largeValues, IndexVersion[] indexes) {
         this.rows = rows;
+        this.largeValues = largeValues;
         this.indexes = indexes;
     }
 
@@ -25,6 +29,24 @@ public final class TableVersion {
     /** Returns the store that maps row keys to encoded rows. */
     public SortedStore rows() {
         return rows;
+    }
+
+    /** Returns the rows for reading, with the large values of the selected column ordinals attached. */
+    public SortedStore rows(TableDef table, IntPredicate ordinals) {
+        return largeValues.attach(table, rows, ordinals);
+    }
+
+    /** Returns the rows for deriving the entries of an index. */
+    public SortedStore rows(IndexEntries index) {
+        return rows(index.table(), index::reads);
+    }
+
+    public LargeValues largeValues() {
+        return largeValues;
+    }
+
+    public TableVersion withLargeValues(LargeValues changed) {
+        return changed == largeValues ? this : new TableVersion(rows, changed, indexes);
     }
 
     /** Returns the indexes in no particular order. The result must not be modified. */
@@ -47,11 +69,14 @@ public final class TableVersion {
         for (IndexVersion index : indexes) {
             found |= index.entries().hasRuns() || index.writtenKeys().hasRuns();
         }
+        for (int columnId : largeValues.columnIds()) {
+            found |= largeValues.store(columnId).hasRuns();
+        }
         return found;
     }
 
     public TableVersion withRows(SortedStore changed) {
-        return changed == rows ? this : new TableVersion(changed, indexes);
+        return changed == rows ? this : new TableVersion(changed, largeValues, indexes);
     }
 
     /** Returns a copy with the index added or replaced. */
@@ -63,12 +88,12 @@ public final class TableVersion {
                 }
                 IndexVersion[] changed = indexes.clone();
                 changed[i] = index;
-                return new TableVersion(rows, changed);
+                return new TableVersion(rows, largeValues, changed);
             }
         }
         IndexVersion[] changed = Arrays.copyOf(indexes, indexes.length + 1);
         changed[indexes.length] = index;
-        return new TableVersion(rows, changed);
+        return new TableVersion(rows, largeValues, changed);
     }
 
     /** Returns whether another version has the same indexes with the same build cursors. */
@@ -90,6 +115,7 @@ public final class TableVersion {
     public TableVersion retainIndexes(TableDef table) {
         return new TableVersion(
                 rows,
+                largeValues,
                 Arrays.stream(indexes)
                         .filter(index -> table.index(index.indexId()) != null)
                         .toArray(IndexVersion[]::new));
@@ -98,6 +124,7 @@ public final class TableVersion {
     public TableVersion withoutIndex(long indexId) {
         return new TableVersion(
                 rows,
+                largeValues,
                 Arrays.stream(indexes)
                         .filter(index -> index.indexId() != indexId)
                         .toArray(IndexVersion[]::new));

@@ -1,5 +1,11 @@
 package org.tarndb.txn.backup;
 
+import java.util.HashMap;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.version.LargeValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -130,6 +136,7 @@ public final class Salvage {
             }
             SortSpace space = new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE), stores);
             version.catalog().tablesWithJobs().forEach(this::removeJobs);
+            version.catalog().tables().forEach(table -> matchLargeValues(table, space));
             version.catalog().tables().forEach(table -> buildIndexes(table, space));
             version.catalog().tables().forEach(this::checkForeignKeys);
             recovery.checkpointCopy(version.withCsnsOf(recovery.version()));
@@ -148,6 +155,13 @@ public final class Salvage {
             List<KeyRange> lost = new ArrayList<>();
             TableVersion data =
                     TableVersion.empty().withRows(stores.diskSpace(null).salvage(stored, lost::add));
+            LargeValues values =
+                    Objects.requireNonNull(damaged.table(table.id())).largeValues();
+            for (int columnId : values.columnIds()) {
+                // The rows that refer to lost values are found after the replay.
+                values = values.with(columnId, stores.diskSpace(null).salvage(values.store(columnId), keys -> {}));
+            }
+            data = data.withLargeValues(values);
             for (IndexDef index : table.storedIndexes()) {
                 data = data.withIndex(IndexVersion.startBuild(index.id()));
             }
@@ -194,6 +208,37 @@ public final class Salvage {
         }
     }
 
+    /** Removes the rows whose large values are lost, and the values whose rows are. */
+    private void matchLargeValues(TableDef table, SortSpace sorts) {
+        TableVersion data = Objects.requireNonNull(version.table(table.id()));
+        StoreSpace space = sorts.stores().space(table);
+        StoreEditor rows = data.rows().edit();
+        Map<Integer, StoreEditor> usedKeys = new HashMap<>();
+        for (Cursor<byte[]> row = data.rows().uncachedCursor(KeyRange.all()); row.next(); ) {
+            List<LargeValue> values = table.layout().largeValues(row.value());
+            if (!values.stream().allMatch(value -> data.largeValues().find(value) != null)) {
+                rows.delete(row.key());
+                rows = sorts.spillIfLarge(rows, space, () -> {});
+                KeyRange keys = new KeyRange(row.key(), true, row.key(), true);
+                ranges.add(new LostRange(table.id(), keys, describe(table, keys)));
+                continue;
+            }
+            for (LargeValue value : values) {
+                StoreEditor keys = usedKeys.computeIfAbsent(
+                        value.columnId(), id -> SortedStore.empty().edit());
+                keys.insert(value.key(), value.key());
+                usedKeys.put(value.columnId(), sorts.spillIfLarge(keys, space, () -> {}));
+            }
+        }
+        LargeValues kept = LargeValues.NONE;
+        for (Map.Entry<Integer, StoreEditor> keys : usedKeys.entrySet()) {
+            SortedStore all = data.largeValues().store(keys.getKey());
+            SortedStore used = keys.getValue().build().mapped(key -> Objects.requireNonNull(all.get(key)));
+            kept = kept.with(keys.getKey(), space.copy(used, () -> {}));
+        }
+        version = version.withTable(table.id(), data.withRows(rows.build()).withLargeValues(kept));
+    }
+
     /** Builds the active indexes. Unfinished online builds start over when the copy is opened. */
     private void buildIndexes(TableDef table, SortSpace space) {
         for (IndexDef index : table.indexes()) {
@@ -202,7 +247,7 @@ public final class Salvage {
                 IndexEntries codec = table.entries(index);
                 try {
                     SortedStore entries = IndexLoader.entries(
-                            codec, data.rows(), SortedStore.empty(), false, space, SortSpace.defaultBytes(), () -> {});
+                            codec, data.rows(codec), SortedStore.empty(), false, space, SortSpace.defaultBytes(), () -> {});
                     if (index.unique() && IndexLoader.findDuplicate(codec, entries, () -> {}) != null) {
                         removeIndex(table, index, "it has duplicate keys");
                         continue;

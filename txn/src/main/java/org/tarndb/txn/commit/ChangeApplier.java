@@ -80,7 +80,7 @@ public final class ChangeApplier {
         TableDef table = Objects.requireNonNull(base.catalog().table(tableId));
         TableVersion stored = changes.writeSet().baseIn(base, tableId);
         Set<Long> builtIndexIds = changes.builtIndexes().keySet();
-        TableVersion data = TableVersion.empty().withRows(stored.rows());
+        TableVersion data = TableVersion.empty().withRows(stored.rows()).withLargeValues(stored.largeValues());
         for (IndexDef index : table.indexes()) {
             IndexVersion kept = builtIndexIds.contains(index.id()) ? null : stored.index(index.id());
             data = data.withIndex(kept != null ? kept : applier.build(base.catalog(), index, data));
@@ -200,6 +200,12 @@ public final class ChangeApplier {
         if (change instanceof CatalogChange.CutOver cutOver) {
             return changed.withTable(cutOver.tableId(), cutOver(version, cutOver));
         }
+        if (change instanceof CatalogChange.AlterTable alter) {
+            TableVersion table = requireTable(version, alter.tableId());
+            TableDef altered = Objects.requireNonNull(catalog.table(alter.tableId()));
+            return changed.withTable(
+                    altered.id(), table.withLargeValues(table.largeValues().retainColumns(altered)));
+        }
         if (change instanceof CatalogChange.SetSequencePosition set) {
             return changed.withSequencePosition(set.counterId(), set.position());
         }
@@ -301,7 +307,7 @@ public final class ChangeApplier {
                 ? SortedStore.empty()
                 : changes.writeSet().changesOf(index.tableId());
         SortedStore loaded = IndexLoader.entries(
-                def.entries(index), table.rows(), changed, false, sorts, SortSpace.defaultBytes(), () -> {});
+                def.entries(index), table.rows(def.entries(index)), changed, false, sorts, SortSpace.defaultBytes(), () -> {});
         return new IndexVersion(index.id(), loaded, BuildCursor.END);
     }
 

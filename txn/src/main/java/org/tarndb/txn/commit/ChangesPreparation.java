@@ -208,11 +208,13 @@ final class ChangesPreparation implements Preparation {
                 TableDef table = catalog.table(allRows.tableId(i));
                 IndexDef index = table == null ? null : table.index(indexId);
                 if (table != null && index != null) {
+                    IndexEntries entries = table.entries(index);
+                    TableVersion data = allRows.baseIn(tip, table.id());
                     checkHints(
                             hints,
-                            table.entries(index),
-                            allRows.baseIn(tip, table.id()).rows(),
-                            allRows.changes(i));
+                            entries,
+                            data.rows(entries),
+                            data.largeValues().attach(table, allRows.changes(i), entries::reads));
                 }
             }
         });

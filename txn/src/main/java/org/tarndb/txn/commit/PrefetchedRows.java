@@ -62,16 +62,20 @@ final class PrefetchedRows {
         Set<ByteBuffer> keys = new HashSet<>();
         Cursor<byte[]> rows = changes.cursor(KeyRange.all());
         for (int i = 0; rows.next(); i++) {
-            byte[] key = rows.value() == WriteSet.DELETED ? null : index.keyIfComputable(rows.value());
+            byte[] key = rows.value() == WriteSet.DELETED ? null : keyOf(index, rows.value());
             if (key != null && index.mustBeUnique(key)) {
                 byte[] oldRow = oldRows[i];
-                boolean added = oldRow == null || !Arrays.equals(key, index.keyIfComputable(oldRow));
+                boolean added = oldRow == null || !Arrays.equals(key, keyOf(index, oldRow));
                 if (!keys.add(ByteBuffer.wrap(key)) || (added && isUsedByOtherRow(index, key, changes))) {
                     return false;
                 }
             }
         }
         return true;
+    }
+
+    private byte @Nullable [] keyOf(IndexEntries index, byte[] row) {
+        return index.keyIfComputable(version.largeValues().attach(index, row));
     }
 
     private boolean isUsedByOtherRow(IndexEntries index, byte[] key, SortedStore changes) {

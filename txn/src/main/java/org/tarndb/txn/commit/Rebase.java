@@ -1,5 +1,8 @@
 package org.tarndb.txn.commit;
 
+import java.util.HashSet;
+import java.util.Set;
+import org.tarndb.storage.version.LargeValues;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
@@ -86,10 +89,11 @@ final class Rebase {
         }
         SortedStore rows =
                 mergeTree(from.rows(), own.rows(), to.rows(), changes.writeSet().changesOf(table.id()));
-        if (rows == null) {
+        LargeValues values = mergeValues(from.largeValues(), own.largeValues(), to.largeValues());
+        if (rows == null || values == null) {
             return null;
         }
-        TableVersion result = to.withRows(rows);
+        TableVersion result = to.withRows(rows).withLargeValues(values);
         for (IndexVersion index : to.indexes()) {
             IndexVersion fromIndex = from.index(index.indexId());
             IndexVersion ownIndex = own.index(index.indexId());
@@ -105,6 +109,22 @@ final class Rebase {
                 return null;
             }
             result = result.withIndex(index.withEntries(entries).withWrittenKeys(written));
+        }
+        return result;
+    }
+
+    private @Nullable LargeValues mergeValues(LargeValues from, LargeValues own, LargeValues to) {
+        Set<Integer> columnIds = new HashSet<>(from.columnIds());
+        columnIds.addAll(own.columnIds());
+        LargeValues result = to;
+        for (int id : columnIds) {
+            SortedStore merged = own.store(id) == from.store(id)
+                    ? to.store(id)
+                    : mergeTree(from.store(id), own.store(id), to.store(id), SortedStore.empty());
+            if (merged == null) {
+                return null;
+            }
+            result = result.with(id, merged);
         }
         return result;
     }
@@ -160,7 +180,7 @@ final class Rebase {
             if (--budget < 0) {
                 return null;
             }
-            if (!RowLayout.sameVersion(diff.before(), diff.after()) || written.get(diff.key()) == null) {
+            if (written.get(diff.key()) == null || !RowLayout.sameVersion(diff.before(), diff.after())) {
                 editor.change(diff.key(), diff.before() != null, diff.after());
             }
         }

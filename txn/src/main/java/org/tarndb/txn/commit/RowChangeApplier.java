@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.storage.codec.LargeValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,9 @@ final class RowChangeApplier {
     private final boolean checksUniqueness;
     private final @Nullable PrefetchedRows prefetched;
     private final List<IndexUpdate> indexes = new ArrayList<>();
+
+    /** Created for the first row that has large values. */
+    private LargeValueChanges.@Nullable Applied largeValues;
 
     private RowChangeApplier(
             TableDef table,
@@ -69,6 +73,9 @@ final class RowChangeApplier {
         RowChangeApplier applier =
                 new RowChangeApplier(table, before, changes, builtIndexIds, checksUniqueness, prefetched);
         TableVersion after = before.withRows(applier.applyToRows());
+        if (applier.largeValues != null) {
+            after = after.withLargeValues(applier.largeValues.build());
+        }
         for (IndexUpdate index : applier.indexes) {
             after = after.withIndex(index.finish());
         }
@@ -83,9 +90,13 @@ final class RowChangeApplier {
         for (int i = 0; cursor.next(); i++) {
             byte[] key = cursor.key();
             byte[] newRow = cursor.value() == WriteSet.DELETED ? null : cursor.value();
-            byte[] oldRow = adopts ? null : replace(rows, i, key, newRow);
-            if (adopts && newRow == null) {
-                rows.remove(key);
+            byte[] stored = newRow == null ? null : LargeValue.detachAll(newRow);
+            byte[] oldRow = adopts ? null : replace(rows, i, key, stored);
+            if (adopts && stored != cursor.value()) {
+                rows.change(key, true, stored);
+            }
+            if (LargeValue.isReferencedBy(oldRow) || LargeValue.isReferencedBy(newRow)) {
+                changeLargeValues(oldRow, newRow);
             }
             if (!indexes.isEmpty() && RowLayout.sameVersion(oldRow, newRow)) {
                 continue; // A fill, which precedes the tasks that read it.
@@ -95,6 +106,13 @@ final class RowChangeApplier {
             }
         }
         return rows.build();
+    }
+
+    private void changeLargeValues(byte @Nullable [] oldRow, byte @Nullable [] newRow) {
+        if (largeValues == null) {
+            largeValues = new LargeValueChanges.Applied(table, before.largeValues(), checksUniqueness);
+        }
+        largeValues.add(oldRow, newRow);
     }
 
     private byte @Nullable [] replace(StoreEditor rows, int position, byte[] key, byte @Nullable [] newRow) {
@@ -137,7 +155,7 @@ final class RowChangeApplier {
 
         void apply(byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
             boolean covered = version.cursor().covers(rowKey);
-            EntryChange change = EntryChange.of(index, rowKey, oldRow, newRow, covered && !newlyBuilt);
+            EntryChange change = EntryChange.of(index, before.largeValues(), rowKey, oldRow, newRow, covered && !newlyBuilt);
             if (change == null) {
                 return;
             }

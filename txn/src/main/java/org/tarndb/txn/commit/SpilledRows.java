@@ -1,5 +1,7 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.version.LargeValues;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +30,7 @@ import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.view.WriteSet;
 
 /**
- * The spilled changes to one table, converted to a layer of runs for the rows and one for each index. The changed rows
+ * The spilled changes to one table, converted to layers of runs for the rows, their large values and each index. The changed rows
  * are locked, so the layers apply to any later version that has the same indexes and build cursors. Not thread-safe.
  */
 final class SpilledRows {
@@ -48,6 +50,7 @@ final class SpilledRows {
     private final Map<Long, IndexLayer> indexLayers = new HashMap<>();
     private final Map<Long, UnaryOperator<SortedStore>> writtenKeyLayers = new HashMap<>();
     private @Nullable UnaryOperator<SortedStore> rowLayer;
+    private UnaryOperator<LargeValues> valueLayers = UnaryOperator.identity();
 
     /** The rows whose unique keys are known not to conflict with the changes. */
     private SortedStore checkedRows = SortedStore.empty();
@@ -71,7 +74,7 @@ final class SpilledRows {
         TableDef table = tableIn(version);
         TableVersion before = Objects.requireNonNull(version.table(tableId));
         if (rowLayer == null) {
-            rowLayer = writeRows(before.rows());
+            writeRows(table, before.rows());
             checkedRows = before.rows();
         }
         for (IndexEntries index : table.entries()) {
@@ -101,7 +104,7 @@ final class SpilledRows {
     DatabaseVersion applyTo(DatabaseVersion version, boolean bounded) {
         TableDef table = tableIn(version);
         TableVersion before = Objects.requireNonNull(version.table(tableId));
-        TableVersion after = before.withRows(Objects.requireNonNull(rowLayer).apply(before.rows()));
+        TableVersion after = before.withRows(Objects.requireNonNull(rowLayer).apply(before.rows())).withLargeValues(valueLayers.apply(before.largeValues()));
         for (IndexVersion index : before.indexes()) {
             IndexVersion changed = applyTo(index);
             if (changed == null) {
@@ -111,7 +114,7 @@ final class SpilledRows {
             after = after.withIndex(
                     written == null ? changed : changed.withWrittenKeys(written.apply(index.writtenKeys())));
         }
-        return checkConcurrentRows(table, before.rows(), after, bounded) ? version.withTable(tableId, after) : null;
+        return checkConcurrentRows(table, before, after, bounded) ? version.withTable(tableId, after) : null;
     }
 
     private @Nullable IndexVersion applyTo(IndexVersion index) {
@@ -136,32 +139,36 @@ final class SpilledRows {
         return Objects.requireNonNull(table.index(index.index().id()));
     }
 
-    private UnaryOperator<SortedStore> writeRows(SortedStore before) {
-        try (StoreLoader layer = sorts.stores().diskSpace(null).loader(0)) {
+    private void writeRows(TableDef table, SortedStore before) {
+        try (StoreLoader layer = sorts.stores().diskSpace(null).loader(0);
+                LargeValueChanges.Spilled values =
+                        new LargeValueChanges.Spilled(table, checksUniqueness, sorts, cancellationCheck)) {
             for (Cursor<byte[]> rows = changes.cursor(KeyRange.all()); rows.next(); ) {
                 cancellationCheck.run();
                 byte[] row = rows.value();
-                boolean exists = before.get(rows.key()) != null;
-                if (exists && row == WriteSet.DELETED) {
+                byte[] oldRow = before.get(rows.key());
+                if (oldRow != null && row == WriteSet.DELETED) {
                     layer.delete(rows.key());
-                } else if (exists) {
-                    layer.replace(rows.key(), row);
+                } else if (oldRow != null) {
+                    layer.replace(rows.key(), LargeValue.detachAll(row));
                 } else if (row != WriteSet.DELETED) {
-                    layer.add(rows.key(), row);
+                    layer.add(rows.key(), LargeValue.detachAll(row));
                 }
+                values.add(oldRow, row);
             }
-            return layer.buildLayer();
+            valueLayers = values.buildLayers();
+            rowLayer = layer.buildLayer();
         }
     }
 
     private UnaryOperator<SortedStore> writeIndex(IndexEntries index, TableVersion before) {
         IndexVersion existing = indexIn(before, index);
-        return writeLayer(index, before.rows(), existing.entries(), existing.cursor(), (rowKey, change) -> change);
+        return writeLayer(index, before, existing.entries(), existing.cursor(), (rowKey, change) -> change);
     }
 
     private UnaryOperator<SortedStore> writeWrittenKeys(IndexEntries index, TableVersion before) {
         SortedStore existing = indexIn(before, index).writtenKeys();
-        return writeLayer(index, before.rows(), existing, BuildCursor.END, (rowKey, change) -> {
+        return writeLayer(index, before, existing, BuildCursor.END, (rowKey, change) -> {
             byte[] removed = change.removedKey();
             byte[] added = change.replaces() ? null : change.writtenKey();
             return new EntryChange(
@@ -175,7 +182,7 @@ final class SpilledRows {
     /** Writes the changes to a store of entries, after {@code adjustment} has seen each with its row key. */
     private UnaryOperator<SortedStore> writeLayer(
             IndexEntries index,
-            SortedStore oldRows,
+            TableVersion before,
             SortedStore existing,
             BuildCursor cursor,
             BiFunction<byte[], EntryChange, EntryChange> adjustment) {
@@ -184,12 +191,12 @@ final class SpilledRows {
                 cancellationCheck.run();
                 byte[] row = rows.value();
                 EntryChange change = EntryChange.of(
-                        index, rows.key(), oldRows.get(rows.key()), row == WriteSet.DELETED ? null : row, false);
+                        index, before.largeValues(), rows.key(), before.rows().get(rows.key()), row == WriteSet.DELETED ? null : row, false);
                 if (change != null && (index.endsWithRowKey() || cursor.covers(rows.key()))) {
                     sorter.add(rows.key(), adjustment.apply(rows.key(), change));
                 }
             }
-            return sorter.write(cursor, checksUniqueness ? new UniqueCheck(index, existing) : entry -> {});
+            return sorter.write(cursor, checksUniqueness ? new UniqueCheck(index, existing, before.largeValues()) : entry -> {});
         }
     }
 
@@ -197,7 +204,9 @@ final class SpilledRows {
      * Checks the rows that were committed since the last call. Key locks miss a conflict if the index was registered
      * between the two writes. Returns false if there are too many rows.
      */
-    private boolean checkConcurrentRows(TableDef table, SortedStore rows, TableVersion after, boolean bounded) {
+    private boolean checkConcurrentRows(TableDef table, TableVersion before, TableVersion after, boolean bounded) {
+        SortedStore rows = before.rows();
+        LargeValues values = before.largeValues();
         if (rows != checkedRows && table.storedIndexes().stream().anyMatch(IndexDef::unique)) {
             if (bounded && !rows.isNear(checkedRows)) {
                 return false;
@@ -208,8 +217,8 @@ final class SpilledRows {
                     return false;
                 }
                 for (IndexEntries index : table.entries()) {
-                    checkConcurrentRow(index, indexIn(after, index).entries(), others);
-                    checkConcurrentRow(index, indexIn(after, index).writtenKeys(), others);
+                    checkConcurrentRow(index, indexIn(after, index).entries(), others, values);
+                    checkConcurrentRow(index, indexIn(after, index).writtenKeys(), others, values);
                 }
             }
         }
@@ -217,9 +226,9 @@ final class SpilledRows {
         return true;
     }
 
-    private void checkConcurrentRow(IndexEntries index, SortedStore entries, DiffCursor<byte[]> other) {
+    private void checkConcurrentRow(IndexEntries index, SortedStore entries, DiffCursor<byte[]> other, LargeValues values) {
         byte[] row = other.after();
-        byte[] key = row == null || !index.index().unique() ? null : index.keyIfComputable(row);
+        byte[] key = row == null || !index.index().unique() ? null : index.keyIfComputable(values.attach(index, row));
         if (key != null && index.mustBeUnique(key)) {
             byte[] holder = DuplicateKeys.findDuplicate(entries, index, key, other.key());
             if (holder != null && changes.get(holder) != null) {
@@ -232,9 +241,11 @@ final class SpilledRows {
     private final class UniqueCheck implements Consumer<byte[]> {
         private final IndexEntries index;
         private final SortedStore existing;
+        private final LargeValues values;
         private byte @Nullable [] previous;
 
-        UniqueCheck(IndexEntries index, SortedStore existing) {
+        UniqueCheck(IndexEntries index, SortedStore existing, LargeValues values) {
+            this.values = values;
             this.index = index;
             this.existing = existing;
         }
@@ -257,7 +268,7 @@ final class SpilledRows {
             for (Cursor<byte[]> entries = existing.lookup(key); entries.next(); ) {
                 byte[] holder = index.rowKey(entries);
                 byte[] row = changes.get(holder);
-                if (row == null || (row != WriteSet.DELETED && Arrays.equals(key, index.keyIfComputable(row)))) {
+                if (row == null || (row != WriteSet.DELETED && Arrays.equals(key, index.keyIfComputable(values.attach(index, row))))) {
                     return holder;
                 }
             }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.ddl;
 
+import org.tarndb.storage.store.SortedStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -443,6 +444,9 @@ public sealed interface CatalogChange {
                                 + before.rows().size());
                     }
                     after = after.withRows(task.entries());
+                    for (int columnId : lastJobIn(table).conversion().rewrittenColumnIds()) {
+                        after = after.withLargeValues(after.largeValues().with(columnId, SortedStore.empty()));
+                    }
                 } else if (task.isComplete()) {
                     after = after.withIndex(new IndexVersion(store.getKey(), task.entries(), BuildCursor.END));
                 } else {

@@ -1,5 +1,6 @@
 package org.tarndb.txn.index;
 
+import org.tarndb.storage.version.LargeValues;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -17,11 +18,14 @@ public record EntryChange(byte @Nullable [] removedKey, byte @Nullable [] writte
     /**
      * Returns the change, or null if there is none.
      *
+     * @param values the large values of the version that has the old row
      * @param indexed whether the index has accepted the old row, so that its expressions must not fail for that row
      * @throws TarnException SQLSTATE class 22 if an index expression fails
      */
     public static @Nullable EntryChange of(
-            IndexEntries index, byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow, boolean indexed) {
+            IndexEntries index, LargeValues values, byte[] rowKey, byte @Nullable [] before, byte @Nullable [] after, boolean indexed) {
+        byte[] oldRow = values.attachIfPresent(index, before);
+        byte[] newRow = values.attachIfPresent(index, after);
         byte[] oldKey = oldRow == null ? null : indexed ? index.key(oldRow) : index.keyIfComputable(oldRow);
         byte[] newKey = newRow == null ? null : index.keyForWrite(rowKey, newRow);
         if (newRow == null || newKey == null) {

@@ -25,8 +25,9 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
                 : new BuildState(version, table, tableVersion, indexVersion);
     }
 
+    /** Returns the rows with the large values that the index reads. */
     SortedStore rows() {
-        return tableVersion.rows();
+        return tableVersion.rows(entries());
     }
 
     IndexEntries entries() {

@@ -1,5 +1,6 @@
 package org.tarndb.txn.recovery;
 
+import java.util.List;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -30,7 +31,7 @@ import org.tarndb.txn.commit.ConfirmedState;
  * side holds more than one chunk. The receiver builds incomplete indexes itself. Not thread-safe.
  */
 public final class StateTransfer implements AutoCloseable {
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
     private static final int CHUNK_BYTES = 1 << 20;
     private static final String SOURCE = "database transfer";
 
@@ -72,6 +73,12 @@ public final class StateTransfer implements AutoCloseable {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
             boolean temporary = table.name().isTemporary();
             stores.add(temporary ? SortedStore.empty() : data.rows());
+            List<Integer> columnIds = temporary ? List.of() : data.largeValues().columnIds();
+            writer.putVarint(columnIds.size());
+            for (int columnId : columnIds) {
+                writer.putVarint(columnId);
+                stores.add(data.largeValues().store(columnId));
+            }
             for (IndexDef index : table.storedIndexes()) {
                 IndexVersion entries = Objects.requireNonNull(data.index(index.id()));
                 writer.putBoolean(entries.isComplete());
@@ -140,6 +147,9 @@ public final class StateTransfer implements AutoCloseable {
 
         private TableVersion readTable(TableDef table, ByteReader header) {
             TableVersion data = TableVersion.empty().withRows(readStore(stores.space(table)));
+            for (int i = header.getCount(); i > 0; i--) {
+                data = data.withLargeValues(data.largeValues().with(header.getInt(), readStore(stores.space(table))));
+            }
             for (IndexDef index : table.storedIndexes()) {
                 data = data.withIndex(
                         header.getBoolean()

@@ -59,6 +59,9 @@ final class MemoryTableLimit implements CommitPipeline.Limit {
         }
         long rowBytes = StoreStatus.of(data.rows()).loadedBytes();
         long bytes = rowBytes;
+        for (int columnId : data.largeValues().columnIds()) {
+            bytes += StoreStatus.of(data.largeValues().store(columnId)).loadedBytes();
+        }
         for (IndexVersion index : data.indexes()) {
             // The steps of a build are not commits, so its registration must account for the whole index.
             bytes += Math.max(StoreStatus.of(index.entries()).loadedBytes(), index.isComplete() ? 0 : rowBytes);

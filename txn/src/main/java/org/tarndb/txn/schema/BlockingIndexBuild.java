@@ -50,7 +50,7 @@ final class BlockingIndexBuild {
     Changes build(CatalogChange change, IndexEntries index, DuplicateError duplicate) {
         IndexDef def = index.index();
         SortedStore rows =
-                transaction.changes().writeSet().baseIn(tip, table.id()).rows();
+                transaction.changes().writeSet().baseIn(tip, table.id()).rows(index);
         transaction.reserveMemory(Math.min(
                 rows.size() * Changes.INDEX_ENTRY_BYTES,
                 transaction.context().stores.space(index).privateHeapBytes()));

@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.txn.view.TableView;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -76,13 +77,13 @@ public final class ConstraintEditor {
     }
 
     private void checkRows(DatabaseVersion version, TableDef table, RowCheck condition) {
-        RowCursor rows = new VersionReadView(
+        TableView view = new VersionReadView(
                         version, statement.catalog(), transaction.changes().writeSet(), transaction.writeSetIndexes())
-                .table(table)
-                .scan(KeyRange.all(), false);
+                .table(table);
+        RowCursor rows = view.scan(KeyRange.all(), false);
         while (rows.next()) {
             statement.throwIfCancelled();
-            condition.check(rows.key(), rows.row());
+            condition.check(rows.key(), view.largeValues().attach(table, rows.row(), condition::reads));
         }
     }
 

@@ -1,5 +1,9 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.txn.statement.StatementValues;
+import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.version.LargeValues;
+import org.tarndb.txn.view.TableView;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.tarndb.storage.catalog.CheckDef;
@@ -36,8 +40,12 @@ final class TableRewriter {
         this.table = table;
     }
 
+    private TableView view() {
+        return transaction.viewOf(version).table(table);
+    }
+
     private RowCursor cursor() {
-        return transaction.viewOf(version).table(table).scan(KeyRange.all(), false);
+        return view().scan(KeyRange.all(), false);
     }
 
     /** Throws NOT_NULL_VIOLATION if the table has rows, which would have no value for the new column. */
@@ -68,6 +76,7 @@ final class TableRewriter {
      */
     void rewrite(TableDef after, UnaryOperator<byte[]> converter) {
         RowCursor rows = cursor();
+        LargeValues values = view().largeValues();
         statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
         RowCheck check = RowCheck.NONE;
         if (!after.checks().isEmpty()) {
@@ -75,7 +84,7 @@ final class TableRewriter {
             check = transaction.evaluator().checkOf(after.retainChecks(CheckDef::validated));
         }
         for (int i = 1; rows.next(); i++) {
-            byte[] row = convert(converter, rows);
+            byte[] row = convert(converter, rows.key(), values.attach(table, rows.row(), ordinal -> true));
             byte[] key = newKey(after, row, rows.key());
             check.check(key, row);
             put(after, key, row);
@@ -85,11 +94,11 @@ final class TableRewriter {
         checkIndexKeys(after);
     }
 
-    private byte[] convert(UnaryOperator<byte[]> converter, RowCursor rows) {
+    private byte[] convert(UnaryOperator<byte[]> converter, byte[] key, byte[] row) {
         try {
-            return converter.apply(rows.row());
+            return converter.apply(row);
         } catch (TarnException e) {
-            throw RowConversion.isRowError(e) ? RowConversion.inRow(e, table, rows.key()) : e;
+            throw RowConversion.isRowError(e) ? RowConversion.inRow(e, table, key) : e;
         }
     }
 
@@ -117,7 +126,8 @@ final class TableRewriter {
         if (other != null) {
             throw DuplicateKeys.primaryKeyViolation(after, key);
         }
-        statement.putRow(table, key, row);
+        StatementValues.Separated separated = statement.values().separate(after, key, null, row);
+        statement.putRow(table, key, LargeValue.attachAll(separated.row(), separated.added()));
     }
 
     /** Applies the changes on a trial basis, because converted values may collide or make an index expression fail. */

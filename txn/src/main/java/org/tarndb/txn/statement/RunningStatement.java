@@ -54,6 +54,7 @@ public final class RunningStatement {
     private final Changes changesAtStart;
     private final long sideEffectsAtStart;
     private final @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
+    private final StatementValues values = new StatementValues(this);
     private KeyMoves.@Nullable Reader keyMoves;
     private @Nullable DdlRecorder recorder;
     /** The definitions that {@link #lockForWriting} has accepted. */
@@ -93,6 +94,10 @@ public final class RunningStatement {
 
     public TransactionState transaction() {
         return transaction;
+    }
+
+    public StatementValues values() {
+        return values;
     }
 
     public Cancellation cancellation() {
@@ -651,6 +656,12 @@ public final class RunningStatement {
     /** Returns a row of a version, or null if it is absent or the transaction has truncated the table. */
     public byte @Nullable [] rowIn(DatabaseVersion version, TableDef table, byte[] key) {
         return changes().writeSet().baseIn(version, table.id()).rows().get(key);
+    }
+
+    /** Returns a row like {@link #rowIn}, with the large values of its {@linkplain TableDef#isKeyColumn keys}. */
+    public byte @Nullable [] keyedRowIn(DatabaseVersion version, TableDef table, byte[] key) {
+        byte[] row = rowIn(version, table, key);
+        return row == null ? null : values.in(version, table).attach(table, row, table::isKeyColumn);
     }
 
     /** Adds a row or {@link WriteSet#DELETED} to the write set. Fails like {@link #setWriteSet}. */

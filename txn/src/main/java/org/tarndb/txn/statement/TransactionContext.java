@@ -58,6 +58,9 @@ public final class TransactionContext {
     private final AtomicLong lastObjectId = new AtomicLong();
     private final Map<Long, AtomicLong> lastRowIds = new ConcurrentHashMap<>();
 
+    /** Drawn on first use, because that loads the security providers. */
+    private final AtomicLong instanceId = new AtomicLong();
+
     public TransactionContext(
             Env env,
             CommitPipeline pipeline,
@@ -98,6 +101,14 @@ public final class TransactionContext {
                 lastRowIds.put(table.id(), new AtomicLong(highestRowId(table.id())));
             }
         }
+    }
+
+    /** Returns a random number that distinguishes this database from its forks, which reuse transaction IDs. */
+    long instanceId() {
+        if (instanceId.get() == 0) {
+            instanceId.compareAndSet(0, env.entropy().nextLong() | 1);
+        }
+        return instanceId.get();
     }
 
     /** Slows down or rejects a commit that writes to LSM tables while dumps or compactions are behind. */

@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.storage.version.LargeValues;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -395,14 +396,16 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Reserves memory for the index entries that the commit creates in memory tables. Throws OUT_OF_MEMORY. */
     public void reserveIndexEntries() {
-        Catalog catalog = withOwnChanges(context.pipeline.tip().catalog());
+        DatabaseVersion tip = context.pipeline.tip();
+        Catalog catalog = withOwnChanges(tip.catalog());
         WriteSet rows = changes.writeSet();
         long bytes = 0;
         for (int i = 0; i < rows.tableCount(); i++) {
             TableDef table = catalog.table(rows.tableId(i));
             if (table != null && table.engine() == TableEngine.MEMORY) {
+                LargeValues values = rows.baseIn(tip, table.id()).largeValues();
                 for (IndexEntries index : table.entries()) {
-                    bytes += entryBytes(index, rows.changes(i));
+                    bytes += entryBytes(index, values.attach(table, rows.changes(i), index::reads));
                     reserveMemory(bytes);
                 }
             }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.view;
 
+import org.tarndb.storage.version.LargeValues;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
@@ -24,6 +25,11 @@ final class ReadTrackingTableView implements TableView {
     @Override
     public TableDef table() {
         return table.table();
+    }
+
+    @Override
+    public LargeValues largeValues() {
+        return table.largeValues();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.tarndb.txn.view;
 
+import org.tarndb.storage.version.LargeValues;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -11,6 +12,9 @@ import org.tarndb.storage.tree.KeyRange;
  */
 public interface TableView {
     TableDef table();
+
+    /** Returns the large values that the rows refer to. */
+    LargeValues largeValues();
 
     /** Returns the row with the key, or null. */
     byte @Nullable [] get(byte[] key);

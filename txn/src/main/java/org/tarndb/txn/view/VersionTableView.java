@@ -1,5 +1,6 @@
 package org.tarndb.txn.view;
 
+import org.tarndb.storage.version.LargeValues;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -30,6 +31,11 @@ final class VersionTableView implements TableView {
     @Override
     public TableDef table() {
         return table;
+    }
+
+    @Override
+    public LargeValues largeValues() {
+        return version.largeValues();
     }
 
     @Override
@@ -71,7 +77,7 @@ final class VersionTableView implements TableView {
 
     private EntryCursor mergedEntries(IndexDef index, KeyRange range, boolean descending) {
         IndexEntries entries = table.entries(index);
-        SortedStore own = changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes);
+        SortedStore own = changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes, largeValues());
         return new EntryCursor(
                 entries, changes, entryCursor(index, range, descending), own.cursor(range, descending), descending);
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.view;
 
+import org.tarndb.storage.version.LargeValues;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,7 +27,8 @@ public final class WriteSetIndexes {
      * @param layout the layout used to decode the rows; the entries are recomputed if it changes
      * @param uncomputable the rows for which an index expression fails, by row key
      */
-    private record Cached(RowLayout layout, SortedStore changes, SortedStore entries, SortedStore uncomputable) {}
+    private record Cached(
+            RowLayout layout, SortedStore changes, LargeValues values, SortedStore entries, SortedStore uncomputable) {}
 
     @GuardedBy("lock")
     private final Map<Long, Cached> cache = new HashMap<>();
@@ -49,10 +51,11 @@ public final class WriteSetIndexes {
     /**
      * Returns the index entries for the inserted and updated rows.
      *
+     * @param values the large values of the rows that the changes replace
      * @throws TarnException SQLSTATE class 22 if an index expression fails for a row written before the index existed
      */
-    public SortedStore entries(IndexEntries index, SortedStore changes) {
-        Cached current = cached(index, changes);
+    public SortedStore entries(IndexEntries index, SortedStore changes, LargeValues values) {
+        Cached current = cached(index, changes, values);
         Cursor<byte[]> uncomputable = current.uncomputable.cursor(KeyRange.all());
         if (uncomputable.next()) {
             // Evaluate the expression again to throw its error.
@@ -62,16 +65,16 @@ public final class WriteSetIndexes {
     }
 
     /** Returns the index entries, skipping rows for which an index expression fails. */
-    public SortedStore computableEntries(IndexEntries index, SortedStore changes) {
-        return cached(index, changes).entries;
+    public SortedStore computableEntries(IndexEntries index, SortedStore changes, LargeValues values) {
+        return cached(index, changes, values).entries;
     }
 
-    private Cached cached(IndexEntries index, SortedStore changes) {
+    private Cached cached(IndexEntries index, SortedStore changes, LargeValues values) {
         lock.lock();
         try {
             Cached cached = cache.get(index.index().id());
             if (cached == null || cached.layout != index.layout() || changes.size() < cached.changes.size() / 2) {
-                cached = new Cached(index.layout(), SortedStore.empty(), SortedStore.empty(), SortedStore.empty());
+                cached = new Cached(index.layout(), SortedStore.empty(), values, SortedStore.empty(), SortedStore.empty());
             }
             if (cached.changes == changes) {
                 return cached;
@@ -84,10 +87,10 @@ public final class WriteSetIndexes {
                 byte[] key = diff.key();
                 byte[] before = diff.before();
                 if (before != null && before != WriteSet.DELETED) {
-                    remove(index, entries, key, before);
+                    remove(index, entries, key, cached.values.attach(index, before));
                     uncomputable.remove(key);
                 }
-                byte[] after = diff.after();
+                byte[] after = values.attachIfPresent(index, diff.after());
                 if (after != null && after != WriteSet.DELETED && !put(index, entries, key, after)) {
                     uncomputable.put(key, after);
                     uncomputable =
@@ -95,7 +98,7 @@ public final class WriteSetIndexes {
                 }
                 entries = sorts.spillIfLarge(entries, space, cancellationCheck);
             }
-            Cached current = new Cached(index.layout(), changes, entries.build(), uncomputable.build());
+            Cached current = new Cached(index.layout(), changes, values, entries.build(), uncomputable.build());
             cache.put(index.index().id(), current);
             return current;
         } finally {

@@ -55,7 +55,7 @@ final class LanceExport {
         this.namespace = new ManifestLogNamespace(
                 export.target(), export.manifests(), export.call().env());
         this.fileRows = new RowConverter(export.table());
-        this.rows = requireVersion(export).rows();
+        this.rows = requireVersion(export).rows(export.table(), column -> true);
         this.identity = new DatasetIdentity(export, fileRows.schema());
         this.schema = ArrowSchemas.of(fileRows.schema().columns(), identity.metadata(Map.of()));
         this.files = new DataFiles(export.call().env().files(), place);

@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer.simple;
 
+import org.tarndb.storage.codec.LargeValue;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
@@ -24,7 +26,7 @@ import org.tarndb.txn.view.ReadView;
 
 /**
  * A primary key lookup that bypasses the operator pipeline. It falls back to the general plan if a parameter value
- * cannot be encoded directly.
+ * cannot be encoded directly, or if a selected value is stored outside the row.
  */
 public final class PointQuery implements QueryPlan {
     private final RowsPlan fallback;
@@ -73,8 +75,13 @@ public final class PointQuery implements QueryPlan {
         if (encoded == null) {
             return fallback.open(view, context);
         }
-        return new SingleRowResult(
-                fallback.columns(), table.layout(), ordinals, view.table(table).get(encoded));
+        byte[] row = view.table(table).get(encoded);
+        if (row != null
+                && LargeValue.isReferencedBy(row)
+                && Arrays.stream(ordinals).anyMatch(ordinal -> table.layout().largeValue(row, ordinal) != null)) {
+            return fallback.open(view, context);
+        }
+        return new SingleRowResult(fallback.columns(), table.layout(), ordinals, row);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.modify;
 
+import org.tarndb.txn.RowWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -54,6 +55,9 @@ public final class Recheck {
     private final Map<Integer, Expr> outputs = new LinkedHashMap<>();
     /** The output index of each needed FROM column that belongs to no locked table. */
     private final Map<Integer, Integer> carried = new LinkedHashMap<>();
+    /** The FROM columns that the expressions read. */
+    private final BitSet used = new BitSet();
+
     /** Filled on demand, because most plans never meet a changed row. */
     private final Map<Expr, RowExpr> compiled = new ConcurrentHashMap<>(0);
 
@@ -90,6 +94,7 @@ public final class Recheck {
             }
         }
         for (Expr expr : expressions()) {
+            Exprs.collectColumns(expr, used);
             Exprs.forEach(expr, part -> {
                 if (part instanceof ColumnRef column && !locked.get(column.index())) {
                     carried.put(column.index(), addOutput.applyAsInt(column));
@@ -121,9 +126,9 @@ public final class Recheck {
      * @param newer a copy of that row with the newer encoded keys and rows
      */
     @Nullable
-    Object @Nullable [] apply(@Nullable Object[] original, @Nullable Object[] newer, EvaluationContext context) {
-        @Nullable Object[] before = fromRow(original);
-        @Nullable Object[] after = fromRow(newer);
+    Object @Nullable [] apply(@Nullable Object[] original, @Nullable Object[] newer, RowWriter rows, EvaluationContext context) {
+        @Nullable Object[] before = fromRow(original, rows);
+        @Nullable Object[] after = fromRow(newer, rows);
         for (Condition condition : conditions) {
             // Skipping unchanged conditions keeps a subquery from running, and locking rows, a second time.
             if (columnsOf(condition.test).stream().anyMatch(i -> !Objects.deepEquals(before[i], after[i]))
@@ -148,13 +153,14 @@ public final class Recheck {
         return found;
     }
 
-    private @Nullable Object[] fromRow(@Nullable Object[] values) {
+    private @Nullable Object[] fromRow(@Nullable Object[] values, RowWriter rows) {
         @Nullable Object[] from = new @Nullable Object[width];
         carried.forEach((column, output) -> from[column] = values[output]);
         for (LockedTable table : tables) {
             if (values[table.rowOutput] instanceof byte[] row) {
-                @Nullable Object[] decoded = table.table.layout().decode(row);
-                System.arraycopy(decoded, 0, from, table.firstColumn, decoded.length);
+                for (int i = 0; i < table.table.columns().size(); i++) {
+                    from[table.firstColumn + i] = used.get(table.firstColumn + i) ? rows.read(table.table, row, i) : null;
+                }
                 from[table.endColumn() - 2] = values[table.keyOutput];
                 from[table.endColumn() - 1] = row;
             }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.modify;
 
+import org.tarndb.storage.codec.LargeValue;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
@@ -128,8 +129,13 @@ public final class RowAssembler {
 
     /** Fills in the generated columns of a row of converted values, and encodes it. Throws NOT_NULL_VIOLATION. */
     public byte[] encode(@Nullable Object[] values, EvaluationContext context) {
+        return encode(values, ordinal -> values[ordinal], context);
+    }
+
+    /** Encodes values that may include a {@link LargeValue}. Generated columns read the row through {@code input}. */
+    byte[] encode(@Nullable Object[] values, RowExpr.Input input, EvaluationContext context) {
         for (ColumnValue column : generated) {
-            assign(column, ordinal -> values[ordinal], values, context);
+            assign(column, input, values, context);
         }
         long bytes = 0;
         for (int i = 0; i < values.length; i++) {
@@ -138,7 +144,7 @@ public final class RowAssembler {
             }
             bytes += values[i] instanceof String text
                     ? text.length()
-                    : values[i] instanceof byte[] data ? data.length : 0;
+                    : values[i] instanceof byte[] data ? data.length : values[i] instanceof LargeValue large ? large.sizeBytes() : 0;
         }
         if (bytes > MAX_ROW_BYTES) {
             throw new TarnException(

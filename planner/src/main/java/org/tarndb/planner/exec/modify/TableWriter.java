@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.modify;
 
+import org.tarndb.storage.codec.LargeValue;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
@@ -9,7 +10,6 @@ import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableModify.OnConflict;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.RowWriter;
@@ -46,7 +46,7 @@ public final class TableWriter {
         OnConflict onConflict = plan.onConflict();
         this.upsert = onConflict == null ? null : rows.upsert(table, onConflict.arbiters(), onConflict.updateMode());
         this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), context.memory());
-        this.current = new CurrentRow(table);
+        this.current = new CurrentRow(table, rows);
         if (plan.isBulkInsert()) {
             rows.beginBulkInsert(table);
         }
@@ -105,9 +105,9 @@ public final class TableWriter {
     }
 
     private void insertRow(@Nullable Object[] values) {
-        byte[] row = encode(values);
         current.oldRow = null;
         current.newValues = values;
+        byte[] row = encode(values);
         if (upsert == null) {
             rows.insert(table, row);
         } else if (!insertOrUpdate(upsert, row)) {
@@ -171,7 +171,7 @@ public final class TableWriter {
         if (locked.row() != null) {
             @Nullable
             Object[] matched =
-                    hasSource ? Objects.requireNonNull(plan.recheck()).apply(original, newer, context) : null;
+                    hasSource ? Objects.requireNonNull(plan.recheck()).apply(original, newer, rows, context) : null;
             if (matched != null) {
                 performActions(matched);
                 return;
@@ -190,13 +190,13 @@ public final class TableWriter {
     }
 
     private byte[] encodeUpdated(Action action, byte[] row) {
-        @Nullable Object[] values = assign(action, table.layout().decode(row));
+        @Nullable Object[] values = assign(action, table.layout().decodeInline(row));
         current.newValues = values;
         return encode(values);
     }
 
     private byte[] encode(@Nullable Object[] values) {
-        byte[] row = plan.target().encode(values, context);
+        byte[] row = plan.target().encode(values, current::newValue, context);
         valueMemory.release(); // The write set accounts for the row.
         return row;
     }
@@ -227,15 +227,17 @@ public final class TableWriter {
 
     /** The input of the plan's expressions. */
     private static final class CurrentRow implements RowExpr.Input {
-        private final RowLayout format;
+        private final TableDef table;
+        private final RowWriter rows;
         private final ModifyLayout layout;
         private @Nullable Object[] source = {};
         private Action.Kind kind = Action.Kind.INSERT;
         private byte @Nullable [] oldRow;
         private @Nullable Object @Nullable [] newValues;
 
-        CurrentRow(TableDef table) {
-            this.format = table.layout();
+        CurrentRow(TableDef table, RowWriter rows) {
+            this.table = table;
+            this.rows = rows;
             this.layout = new ModifyLayout(table.columns().size());
         }
 
@@ -248,12 +250,19 @@ public final class TableWriter {
             int image = column / (marker + 1);
             int ordinal = column % (marker + 1);
             if (image != ModifyLayout.OLD && newValues != null) {
-                return ordinal == marker ? Boolean.TRUE : newValues[ordinal];
+                return ordinal == marker ? Boolean.TRUE : newValue(ordinal);
             }
             if (image != ModifyLayout.NEW && oldRow != null) {
-                return ordinal == marker ? Boolean.TRUE : format.get(oldRow, ordinal);
+                return ordinal == marker ? Boolean.TRUE : rows.read(table, oldRow, ordinal);
             }
             return null;
+        }
+
+        /** Returns a column of the new row. A large value that has not been assigned is read from the old row. */
+        @Nullable
+        Object newValue(int ordinal) {
+            Object value = Objects.requireNonNull(newValues)[ordinal];
+            return value instanceof LargeValue ? rows.read(table, Objects.requireNonNull(oldRow), ordinal) : value;
         }
     }
 }

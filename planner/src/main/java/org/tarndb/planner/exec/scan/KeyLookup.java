@@ -59,7 +59,7 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
             return null;
         }
         context.onRowsRead(1);
-        RowDecoder decoder = new RowDecoder(table, this.columns);
+        RowDecoder decoder = new RowDecoder(table, view.largeValues(), this.columns);
         ColumnVector[] columns = new ColumnVector[decoder.columnCount()];
         Batch batch = Batch.of(columns, 1);
         byte[][] rows = {row};

@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.version.LargeValues;
 import java.util.List;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -18,6 +20,8 @@ import org.tarndb.storage.type.TypeKind;
 /** A decoder for table rows. Not thread-safe. */
 final class RowDecoder implements ScanDecoder {
     private final RowLayout layout;
+    private final LargeValues largeValues;
+    private boolean readsLargeValues;
     /** The reader for the current block. */
     private RowReader reader;
 
@@ -25,8 +29,9 @@ final class RowDecoder implements ScanDecoder {
     private final Representation[] representations;
 
     /** Creates a decoder for table columns, numbered as in {@link TableColumns}. */
-    RowDecoder(TableDef table, List<Integer> columns) {
-        this(table.layout(), new int[columns.size()], new Representation[columns.size()]);
+    RowDecoder(TableDef table, LargeValues largeValues, List<Integer> columns) {
+        this(table.layout(), largeValues, new int[columns.size()], new Representation[columns.size()]);
+        this.readsLargeValues = largeValues != LargeValues.NONE && largeValues.existIn(table, columns::contains);
         for (int i = 0; i < columns.size(); i++) {
             this.columns[i] = columns.get(i);
             representations[i] = TableColumns.type(table, columns.get(i)).representation();
@@ -35,6 +40,11 @@ final class RowDecoder implements ScanDecoder {
 
     /** Creates a decoder for columns of an arbitrary row layout. The two arrays are parallel. */
     RowDecoder(RowLayout layout, int[] columns, Representation[] representations) {
+        this(layout, LargeValues.NONE, columns, representations);
+    }
+
+    private RowDecoder(RowLayout layout, LargeValues largeValues, int[] columns, Representation[] representations) {
+        this.largeValues = largeValues;
         this.layout = layout;
         this.reader = layout;
         this.columns = columns;
@@ -55,6 +65,21 @@ final class RowDecoder implements ScanDecoder {
             }
         }
         return false;
+    }
+
+    @Override
+    public boolean readsLargeValues() {
+        return readsLargeValues;
+    }
+
+    @Override
+    public long largeValueBytes(byte[] row) {
+        long bytes = 0;
+        for (int column : columns) {
+            LargeValue value = column < 0 ? null : layout.largeValue(row, column);
+            bytes += value == null ? 0 : value.sizeBytes();
+        }
+        return bytes;
     }
 
     @Override
@@ -136,6 +161,10 @@ final class RowDecoder implements ScanDecoder {
     private void decodeObjects(int column, Batch selected, byte[][] rows, ObjectVector destination) {
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
+            if (readsLargeValues) {
+                destination.set(i, largeValues.get(layout, rows[i], column));
+                continue;
+            }
             destination.set(i, reader.isNull(rows[i], column) ? null : reader.getObject(rows[i], column));
         }
     }

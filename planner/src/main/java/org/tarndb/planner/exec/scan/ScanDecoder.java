@@ -8,6 +8,16 @@ interface ScanDecoder {
     /** Returns whether the decoder reads keys. If not, the caller may pass an empty key array. */
     boolean needsKeys();
 
+    /** Returns whether decoding may fetch values that are stored outside their rows. */
+    default boolean readsLargeValues() {
+        return false;
+    }
+
+    /** Returns the size of the values that decoding a row fetches. */
+    default long largeValueBytes(byte[] row) {
+        return 0;
+    }
+
     /** Prepares to decode a new block. */
     void begin(byte[][] keys, byte[][] rows, int count);
 

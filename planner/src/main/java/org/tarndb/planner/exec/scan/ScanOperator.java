@@ -117,7 +117,11 @@ final class ScanOperator implements Operator {
                 break;
             }
             bytes += stepBytes;
-            step = stepBytes * GROWTH > Batch.MAX_BYTES ? 1 : Math.min(MAX_STEP, step * GROWTH);
+            if (decoder.readsLargeValues()) {
+                bytes += decoder.largeValueBytes(stepRows[0]); // Any row may fill the block, so the step stays 1.
+            } else {
+                step = stepBytes * GROWTH > Batch.MAX_BYTES ? 1 : Math.min(MAX_STEP, step * GROWTH);
+            }
         }
         return count;
     }

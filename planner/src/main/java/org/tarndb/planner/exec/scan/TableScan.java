@@ -79,7 +79,7 @@ public record TableScan(
                 context,
                 descending ? KeyRanges.reversed(ranges) : ranges,
                 range -> open(view, range),
-                index != null && indexOnly ? new EntryDecoder(table, index, columns) : new RowDecoder(table, columns),
+                index != null && indexOnly ? new EntryDecoder(table, index, columns) : new RowDecoder(table, view.largeValues(), columns),
                 filter);
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.storage.codec.RowLayout;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -301,19 +302,19 @@ final class ObjectFunctions implements FunctionLibrary {
         }
         TableView view = data.table(table);
         if (relation.index() == null) {
-            return view.estimate(KeyRange.all()) * averageBytes(view.scan(KeyRange.all(), false));
+            return view.estimate(KeyRange.all()) * averageBytes(view.scan(KeyRange.all(), false), table.layout());
         }
         IndexDef index = table.index(relation.index().id());
         return index == null || !index.isActive()
                 ? 0
-                : view.estimate(index, KeyRange.all()) * averageBytes(view.scanEntries(index, KeyRange.all(), false));
+                : view.estimate(index, KeyRange.all()) * averageBytes(view.scanEntries(index, KeyRange.all(), false), table.layout());
     }
 
-    private static long averageBytes(RowCursor rows) {
+    private static long averageBytes(RowCursor rows, RowLayout layout) {
         long bytes = 0;
         int count = 0;
         for (; count < SIZE_SAMPLE_ROWS && rows.next(); count++) {
-            bytes += rows.key().length + rows.row().length;
+            bytes += rows.key().length + rows.row().length + layout.largeValueBytes(rows.row(), column -> true);
         }
         return bytes / Math.max(1, count);
     }

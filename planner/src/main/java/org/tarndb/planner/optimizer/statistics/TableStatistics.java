@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import org.tarndb.storage.codec.LargeValue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -139,8 +140,11 @@ public final class TableStatistics {
                             new KeyRange(starts.get(i), true, i + 1 < starts.size() ? starts.get(i + 1) : null, false),
                             false);
             for (int row = 0; row < ROWS_PER_SAMPLE && cursor.next(); row++) {
-                Object value = table.layout().get(cursor.row(), column);
-                if (value != null) {
+                LargeValue large = table.layout().largeValue(cursor.row(), column);
+                Object value = large == null ? table.layout().get(cursor.row(), column) : null;
+                if (large != null) {
+                    frequencies.merge(large.checksum(), 1, Integer::sum);
+                } else if (value != null) {
                     frequencies.merge(
                             table.columns().get(column).type().hashKey(value).hashCode(), 1, Integer::sum);
                 }
@@ -201,7 +205,7 @@ public final class TableStatistics {
         if (!cursor.next()) {
             return null;
         }
-        return index == null ? cursor.key() : table.entries(index).key(cursor.row());
+        return index == null ? cursor.key() : table.entries(index).key(rows.largeValues().attach(table.entries(index), cursor.row()));
     }
 
     /** Returns evenly spaced keys, interpolating on the eight bytes that follow the common prefix. */
