@@ -314,7 +314,7 @@ public final class ForeignKeyEnforcer {
         SortedStore before = mapping.key().isActive() ? SortedStore.empty() : keysBefore(mapping, changed);
         Cursor<byte[]> rows = changed.cursor(KeyRange.all());
         while (rows.next()) {
-            byte[] key = rows.value() == WriteSet.DELETED ? null : mapping.referencedBy(rows.value());
+            byte[] key = rows.value() == WriteSet.DELETED ? null : mapping.referencedBy(statement.values().attachKeys(mapping.referencing(), rows.value()));
             if (key != null && before.get(key) == null) {
                 addCheck(addedReferences, mapping, key);
             }
@@ -326,7 +326,7 @@ public final class ForeignKeyEnforcer {
         StoreEditor keys = SortedStore.empty().edit();
         DatabaseVersion tip = statement.tip();
         for (Cursor<byte[]> rows = changed.cursor(KeyRange.all()); rows.next(); ) {
-            byte[] oldRow = statement.rowIn(tip, mapping.referencing(), rows.key());
+            byte[] oldRow = statement.keyedRowIn(tip, mapping.referencing(), rows.key());
             byte[] key = oldRow == null ? null : mapping.existingReference(oldRow);
             if (key != null) {
                 keys.put(key, SortedStore.NO_VALUE);
@@ -360,8 +360,8 @@ public final class ForeignKeyEnforcer {
         Cursor<byte[]> rows = writeSet.changesOf(tableId).cursor(KeyRange.all());
         while (rows.next()) {
             byte[] oldRow = before.rows().get(rows.key());
-            byte[] oldKey = oldRow == null ? null : mappingBefore.keyOf(oldRow);
-            byte[] newKey = rows.value() == WriteSet.DELETED ? null : mapping.keyOf(rows.value());
+            byte[] oldKey = oldRow == null ? null : mappingBefore.keyOf(statement.values().attachKeys(mappingBefore.referenced(), oldRow));
+            byte[] newKey = rows.value() == WriteSet.DELETED ? null : mapping.keyOf(statement.values().attachKeys(mapping.referenced(), rows.value()));
             if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
                 // The row may have been updated before an online build made its columns a key.
                 statement.lockKey(mapping.referenced(), LockKey.row(tableId, rows.key()), LockMode.KEY_WRITE);

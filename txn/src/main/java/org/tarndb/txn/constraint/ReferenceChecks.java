@@ -102,7 +102,7 @@ final class ReferenceChecks {
     private boolean keepsKey(ForeignKeyMapping mapping, RowLookup rows, byte[] referencedKey, FoundRow visible) {
         lockRow(rows, visible.key());
         DatabaseVersion tip = statement.tip();
-        byte[] newest = statement.rowIn(tip, rows.table(), visible.key());
+        byte[] newest = statement.keyedRowIn(tip, rows.table(), visible.key());
         boolean keepsKey = sameVersion(newest, visible.row())
                 || (newest != null
                         && Arrays.equals(mapping.keyOf(newest), referencedKey)
@@ -137,7 +137,7 @@ final class ReferenceChecks {
         RowCursor cursor = rows.scan(KeyRange.all(), false);
         while (cursor.next()) {
             statement.throwIfCancelled();
-            byte[] key = mapping.referencedBy(cursor.row());
+            byte[] key = mapping.referencedBy(rows.largeValues().attach(rows.table(), cursor.row(), mapping.key().columns()::contains));
             if (key != null && !exists(mapping, key, tip)) {
                 throw mapping.missingKeyError(key, new FoundRow(cursor.key(), cursor.row()));
             }

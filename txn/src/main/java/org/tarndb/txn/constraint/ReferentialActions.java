@@ -1,5 +1,6 @@
 package org.tarndb.txn.constraint;
 
+import org.tarndb.storage.codec.LargeValue;
 import java.nio.ByteBuffer;
 import java.time.ZoneOffset;
 import java.util.Arrays;
@@ -144,7 +145,7 @@ final class ReferentialActions {
     private boolean isMatching(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
         StoreEditor cascaded = followed.get(mapping.key().id());
         byte[] rowId = cascaded == null ? null : cascaded.get(referenceId(mapping, removal.key, key));
-        return Arrays.equals(mapping.existingReference(current), removal.key)
+        return Arrays.equals(mapping.existingReference(statement.values().attachKeys(mapping.referencing(), current)), removal.key)
                 && (rowId == null || Arrays.equals(rowId, removal.rowId));
     }
 
@@ -169,7 +170,13 @@ final class ReferentialActions {
         }
         List<Integer> columns = mapping.key().columns();
         @Nullable Object[] references = newReferences(mapping, removal);
-        @Nullable Object[] values = table.layout().decode(current);
+        @Nullable Object[] values = table.layout().decodeInline(current);
+        // Generated columns may read any value.
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] instanceof LargeValue && table.columns().stream().anyMatch(ColumnDef::isGenerated)) {
+                values[i] = statement.values().get(table, current, i);
+            }
+        }
         for (int i = 0; i < references.length; i++) {
             ColumnDef column = table.columns().get(columns.get(i));
             if (references[i] == null && !column.nullable()) {

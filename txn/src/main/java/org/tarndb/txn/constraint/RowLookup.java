@@ -1,5 +1,6 @@
 package org.tarndb.txn.constraint;
 
+import org.tarndb.storage.version.LargeValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -63,6 +64,7 @@ record RowLookup(
         scan(
                 entries == null ? found.rows() : entries.entries(),
                 found.rows(),
+                found.largeValues(),
                 SortedStore.empty(),
                 row -> !first.add(row));
         return first.isEmpty() ? null : first.get(0);
@@ -94,11 +96,13 @@ record RowLookup(
         if (changed.isEmpty()) {
             return;
         }
+        LargeValues values = statement.values().in(statement.tip(), table);
         scan(
                 index == null
                         ? changed
-                        : statement.transaction().writeSetIndexes().entries(index, changed),
+                        : statement.transaction().writeSetIndexes().entries(index, changed, values),
                 changed,
+                values,
                 SortedStore.empty(),
                 visitor);
     }
@@ -110,7 +114,7 @@ record RowLookup(
             return; // All rows are in the write set.
         }
         SortedStore keys = index == null ? found.rows() : entries(statement, found, index);
-        scan(keys, found.rows(), except.changesOf(table.id()), visitor);
+        scan(keys, found.rows(), found.largeValues(), except.changesOf(table.id()), visitor);
     }
 
     /**
@@ -119,7 +123,7 @@ record RowLookup(
      * @param keys the index entries of {@code rows}, or the rows themselves if there is no index
      * @param skipped a store with the keys of the rows to leave out
      */
-    private void scan(SortedStore keys, SortedStore rows, SortedStore skipped, Predicate<FoundRow> visitor) {
+    private void scan(SortedStore keys, SortedStore rows, LargeValues values, SortedStore skipped, Predicate<FoundRow> visitor) {
         for (byte[] prefix : prefixes) {
             Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
             while (cursor.next()) {
@@ -129,7 +133,7 @@ record RowLookup(
                 }
                 byte[] row = index == null ? cursor.value() : requireRow(rows.get(key));
                 if (row != WriteSet.DELETED
-                        && (filter == null || filter.test(row))
+                        && (filter == null || filter.test(values.attach(table, row, table::isKeyColumn)))
                         && !visitor.test(new FoundRow(key, row))) {
                     return;
                 }
