@@ -65,7 +65,10 @@ public class SqlScriptTest {
         run(SCRIPTS.resolve(name), () -> DriverManager.getConnection(url));
     }
 
-    /** Dumps and compacts constantly. An in-memory database does so before each commit returns. */
+    /**
+     * Dumps and compacts constantly, and stores most strings outside their rows. An in-memory database dumps before each
+     * commit returns.
+     */
     @ParameterizedTest
     @MethodSource("scripts")
     void returnsExpectedResultsFromRuns(String name) throws Exception {
@@ -74,7 +77,7 @@ public class SqlScriptTest {
         String database = Files.readString(script).contains("-- @reopen") ? directory.toString() : "mem:" + name;
         run(
                 script,
-                () -> DriverManager.getConnection("jdbc:tarn:" + database + ";default_engine=lsm;memtable_size=200B"));
+                () -> DriverManager.getConnection("jdbc:tarn:" + database + ";default_engine=lsm;memtable_size=200B;large_value_size=3B"));
     }
 
     /** Expects the same results if DDL reads tables in the background. */
@@ -87,7 +90,7 @@ public class SqlScriptTest {
         run(
                 SCRIPTS.resolve(name),
                 () -> DriverManager.getConnection(
-                        "jdbc:tarn:" + directory + ";sync=off;online_ddl=prefer;default_engine=" + engine));
+                        "jdbc:tarn:" + directory + ";sync=off;online_ddl=prefer;large_value_size=3B;default_engine=" + engine));
     }
 
     static List<String> scriptsWithDdl() throws IOException {
@@ -112,7 +115,7 @@ public class SqlScriptTest {
                     .matcher(text)
                     .replaceAll(match -> match.group(1) == null ? "$0" : "$1 ONLINE;");
         }
-        String url = "jdbc:tarn:" + directory.resolve("data") + ";sync=off;online_ddl=require;default_engine=" + engine;
+        String url = "jdbc:tarn:" + directory.resolve("data") + ";sync=off;online_ddl=require;large_value_size=3B;default_engine=" + engine;
         run(Files.writeString(directory.resolve("schema-changes.sql"), text), () -> DriverManager.getConnection(url));
     }
 

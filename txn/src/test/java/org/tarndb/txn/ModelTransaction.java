@@ -252,7 +252,7 @@ final class ModelTransaction {
         }
 
         private Object value(byte[] row) {
-            Object b = table.layout().decode(row)[1];
+            Object b = table.layout().get(row, 1);
             return b == null ? ModelVersions.NULL : b;
         }
 
