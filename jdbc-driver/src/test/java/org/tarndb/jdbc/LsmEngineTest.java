@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.storage.env.SimulatedFileSystem.ALWAYS;
 
+import org.tarndb.txn.backup.Salvage;
+import java.util.HexFormat;
+import java.util.Random;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
@@ -54,6 +57,8 @@ import org.tarndb.txn.check.DirectoryCheck;
 /** Tests the LSM engine through SQL, on simulated files and with the background thread under the test's control. */
 class LsmEngineTest {
     private static final Path DIRECTORY = Path.of("/db").toAbsolutePath();
+    private static final int DOCUMENTS = 20;
+    private static final int DOCUMENT_BYTES = 100_000;
     private static final AtomicInteger NAMES = new AtomicInteger();
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
@@ -171,6 +176,127 @@ class LsmEngineTest {
         return files.allFiles().stream()
                 .filter(path -> path.toString().endsWith(".run"))
                 .toList();
+    }
+
+    /** Creates table doc with incompressible values, reopens the database, and returns the values by ID. */
+    private List<byte[]> loadDocuments(String engine) throws SQLException {
+        run("CREATE TABLE doc (id int PRIMARY KEY, n int, title text, body bytea CONSTRAINT filled NOT NULL,"
+                + " CHECK (n >= 0)) WITH (engine = '" + engine + "')");
+        List<byte[]> bodies = new ArrayList<>();
+        Random random = new Random(1);
+        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO doc VALUES (?, ?, 'title', ?)")) {
+            for (int id = 0; id < DOCUMENTS; id++) {
+                bodies.add(new byte[DOCUMENT_BYTES]);
+                random.nextBytes(bodies.get(id));
+                insert.setInt(1, id);
+                insert.setInt(2, id);
+                insert.setBytes(3, bodies.get(id));
+                insert.execute();
+                scheduler.runUntilIdle();
+            }
+        }
+        run("CHECKPOINT");
+        reopen(files);
+        return bodies;
+    }
+
+    /** Asserts how many documents a statement and a following checkpoint read and write. */
+    private void assertTransfers(int read, int written, String sql) throws SQLException {
+        long bytesRead = files.bytesRead();
+        long bytesWritten = files.bytesWritten();
+        if (sql.startsWith("SELECT")) {
+            column(sql);
+        } else {
+            run(sql, "CHECKPOINT");
+        }
+        assertEquals(read, (files.bytesRead() - bytesRead) / DOCUMENT_BYTES, "read by " + sql);
+        assertEquals(written, (files.bytesWritten() - bytesWritten) / DOCUMENT_BYTES, "written by " + sql);
+    }
+
+    private void assertDocuments(List<byte[]> bodies) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT id, body FROM doc")) {
+            int count = 0;
+            for (; rows.next(); count++) {
+                assertArrayEquals(bodies.get(rows.getInt(1)), rows.getBytes(2));
+            }
+            assertEquals(bodies.size(), count);
+        }
+        assertEquals(Set.of("OK"), Set.copyOf(column("CHECK TABLE doc")));
+    }
+
+    @Test
+    void readsOnlyTheLargeValuesThatAreNeeded() throws SQLException {
+        loadDocuments("lsm");
+        assertTransfers(0, 0, "SELECT title FROM doc WHERE id = 3");
+        assertTransfers(0, 0, "SELECT sum(n), count(*), max(title) FROM doc WHERE n > 1");
+        assertTransfers(0, 0, "SELECT a.title FROM doc a JOIN doc b ON b.id = a.n FOR UPDATE");
+        assertTransfers(0, 0, "SELECT id FROM (SELECT * FROM doc) d ORDER BY n DESC");
+        assertTransfers(1, 0, "SELECT body FROM doc WHERE id = 3");
+        assertTransfers(2, 0, "SELECT * FROM doc WHERE n % 10 = 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lsm", "memory"})
+    void changesShortColumnsWithoutTouchingLargeValues(String engine) throws SQLException {
+        List<byte[]> bodies = loadDocuments(engine);
+        for (String sql : List.of(
+                "UPDATE doc SET n = n + 1 RETURNING title",
+                "INSERT INTO doc VALUES (1, 1, '', '') ON CONFLICT (id) DO UPDATE SET title = 'new'",
+                "MERGE INTO doc USING (VALUES (2)) s (id) ON doc.id = s.id WHEN MATCHED THEN UPDATE SET n = 100",
+                "CREATE UNIQUE INDEX ON doc (n, lower(title))",
+                "CREATE INDEX ON doc (title) ONLINE",
+                "ALTER TABLE doc ADD CHECK (n < 1000), ADD parent int REFERENCES doc ON DELETE SET NULL",
+                "ALTER TABLE doc ALTER n TYPE numeric USING n * 2 ONLINE",
+                "UPDATE doc SET parent = 19, n = n + 1")) {
+            assertTransfers(0, 0, sql);
+        }
+        // A checkpoint copies each changed store of a memory table.
+        assertTransfers(0, engine.equals("lsm") ? 0 : 19, "DELETE FROM doc WHERE id = 19");
+        // Object-relational mappers assign all columns.
+        String body = HexFormat.of().formatHex(bodies.get(5));
+        assertTransfers(engine.equals("lsm") ? 1 : 0, 0, "UPDATE doc SET n = 0, body = '\\x" + body + "' WHERE id = 5");
+        reopen(files.crash(1));
+        assertDocuments(bodies.subList(0, 19));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DELETE FROM doc WHERE id >= 5            | 5
+            UPDATE doc SET body = '' WHERE n % 2 = 0 | 10
+            ALTER TABLE doc DROP body                | 0
+            TRUNCATE doc                             | 0""")
+    void freesTheSpaceOfDeadLargeValues(String sql, int remaining) throws SQLException {
+        loadDocuments("lsm");
+        run(sql, "VACUUM doc");
+        assertEquals(
+                remaining,
+                runs().stream().mapToLong(run -> files.contents(run).length).sum() / DOCUMENT_BYTES);
+    }
+
+    @Test
+    void damagedLargeValueAffectsOnlyItself() throws SQLException {
+        loadDocuments("lsm");
+        Path run = NamedStore.allOf(database.confirmedVersion()).stream()
+                .filter(named -> named.column() != null)
+                .flatMap(named -> named.store().runs().stream())
+                .findFirst()
+                .orElseThrow()
+                .path();
+        byte[] bytes = files.contents(run);
+        bytes[DOCUMENT_BYTES / 2] ^= 1;
+        files.setContents(run, bytes);
+
+        assertEquals("XX001", assertThrows(SQLException.class, () -> column("SELECT body FROM doc")).getSQLState());
+        assertEquals(DOCUMENTS, column("SELECT title FROM doc").size());
+        assertEquals(DOCUMENTS - 1, column("SELECT body FROM doc WHERE n > 0").size());
+        assertTrue(column("CHECK TABLE doc").get(0).contains("checksum mismatch"));
+        SimulatedFileSystem image = files.kill();
+        Salvage.Report report = Salvage.run(image.env(1), DIRECTORY, DIRECTORY.resolveSibling("salvaged"));
+        assertEquals(
+                List.of("rows of table \"doc\" from (id) = (0) through (id) = (0)"),
+                report.ranges().stream().map(Salvage.LostRange::description).toList());
+        assertEquals(List.of(), DirectoryCheck.run(image.env(2), DIRECTORY.resolveSibling("salvaged")).problems());
     }
 
     private void assertRows(long count) throws SQLException {

@@ -360,7 +360,7 @@ final class BuildFixture implements AutoCloseable {
     }
 
     private static List<Object> values(TableView table, RowCursor cursor) {
-        Object[] values = table.table().layout().decode(cursor.row());
+        Object[] values = table.table().layout().decodeInline(cursor.row());
         return List.of(values[0], values[1] == null ? "NULL" : values[1]);
     }
 

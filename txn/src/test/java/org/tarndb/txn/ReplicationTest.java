@@ -470,7 +470,7 @@ class ReplicationTest {
             receiver.copyFrom(leader, chunk -> chunk);
             List<NamedStore> stores = NamedStore.allOf(receiver.db.database.confirmedVersion());
             assertEquals(
-                    200,
+                    400, // The rows and their large values.
                     stores.stream().mapToLong(named -> named.store().size()).sum());
             assertTrue(stores.stream()
                             .mapToLong(named -> named.store().heapBytes())

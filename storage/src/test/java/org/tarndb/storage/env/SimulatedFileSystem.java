@@ -93,6 +93,12 @@ public final class SimulatedFileSystem implements FileSystem {
     private long operations;
 
     @GuardedBy("this")
+    private long bytesRead;
+
+    @GuardedBy("this")
+    private long bytesWritten;
+
+    @GuardedBy("this")
     private long powerCutAt = ALWAYS;
 
     @GuardedBy("this")
@@ -186,6 +192,14 @@ public final class SimulatedFileSystem implements FileSystem {
 
     public synchronized long operations() {
         return operations;
+    }
+
+    public synchronized long bytesRead() {
+        return bytesRead;
+    }
+
+    public synchronized long bytesWritten() {
+        return bytesWritten;
     }
 
     public synchronized int openHandles() {
@@ -467,6 +481,7 @@ public final class SimulatedFileSystem implements FileSystem {
             synchronized (SimulatedFileSystem.this) {
                 checkOpen(false);
                 perform(Operation.READ, path, () -> {}, () -> {});
+                bytesRead += length;
                 return file.current.read(position, target, offset, length);
             }
         }
@@ -475,6 +490,7 @@ public final class SimulatedFileSystem implements FileSystem {
         public void write(long position, byte[] source, int offset, int length) {
             synchronized (SimulatedFileSystem.this) {
                 checkOpen(true);
+                bytesWritten += length;
                 Runnable write = () -> file.write(position, source, offset, length);
                 Runnable partialWrite = () -> file.write(position, source, offset, length / 2);
                 perform(Operation.WRITE, path, write, partialWrite);
