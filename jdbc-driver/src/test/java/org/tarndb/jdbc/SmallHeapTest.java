@@ -289,6 +289,41 @@ class SmallHeapTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void largeValuesAndTheirRecoveryNeverExhaustHeap(@TempDir Path directory) throws Exception {
+        runChild(LargeValues.class, "-XX:+ExitOnOutOfMemoryError", directory);
+        runChild(LargeValues.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+
+    /** A program that uses large values of twice its heap size. A second run recovers and changes them. */
+    static final class LargeValues {
+        public static void main(String[] args) throws Exception {
+            Connection connection = DriverManager.getConnection(args[0]);
+            Statement statement = connection.createStatement();
+            boolean exists = connection.getMetaData().getTables(null, null, "t", null).next();
+            for (String sql : exists
+                    ? List.of(
+                            "CREATE INDEX ON t (length(body))",
+                            "ALTER TABLE t ADD PRIMARY KEY (id)",
+                            "UPDATE t SET id = -id WHERE id % 2 = 0",
+                            "CHECK TABLE t")
+                    : List.of(
+                            "CREATE TABLE t (id int, n int, body text)",
+                            "INSERT INTO t SELECT i, 0, repeat(md5(i::text), 31250) FROM generate_series(1, 130) i",
+                            "UPDATE t SET n = n + 1")) {
+                statement.execute(sql);
+            }
+            long characters = 0;
+            for (ResultSet rows = statement.executeQuery("SELECT body FROM t WHERE n = 1"); rows.next(); ) {
+                characters += rows.getString(1).length();
+            }
+            assertEquals(130_000_000, characters);
+            System.out.println("done");
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
     /** A program that checks the result of {@link BulkStatements}. */
     static final class BulkRecovery {
         public static void main(String[] args) throws Exception {

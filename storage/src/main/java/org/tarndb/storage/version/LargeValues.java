@@ -35,6 +35,10 @@ public final class LargeValues {
                 : stores.ids().stream().map(Long::intValue).toList();
     }
 
+    public List<SortedStore> stores() {
+        return stores.values();
+    }
+
     /** Returns the values of a column by key. */
     public SortedStore store(int columnId) {
         return Objects.requireNonNullElse(stores.get(columnId), SortedStore.empty());

@@ -100,9 +100,7 @@ public record NamedStore(
                 TableVersion data = version.table(table.id());
                 if (data != null && (previous == null || previous.table(table.id()) != data)) {
                     stores.add(data.rows());
-                    for (int columnId : data.largeValues().columnIds()) {
-                        stores.add(data.largeValues().store(columnId));
-                    }
+                    stores.addAll(data.largeValues().stores());
                     for (IndexVersion index : data.indexes()) {
                         stores.add(index.entries());
                         stores.add(index.writtenKeys());

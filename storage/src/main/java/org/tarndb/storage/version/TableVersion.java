@@ -69,8 +69,8 @@ public final class TableVersion {
         for (IndexVersion index : indexes) {
             found |= index.entries().hasRuns() || index.writtenKeys().hasRuns();
         }
-        for (int columnId : largeValues.columnIds()) {
-            found |= largeValues.store(columnId).hasRuns();
+        for (SortedStore values : largeValues.stores()) {
+            found |= values.hasRuns();
         }
         return found;
     }

@@ -171,11 +171,11 @@ class DatabaseFilesTest {
         Path identity = DATABASE.resolve(DatabaseIdentity.FILE_NAME);
         // A newer release may write a longer section.
         byte[] newer = Arrays.copyOf(files.contents(identity), 60);
-        ByteBuffer.wrap(newer).putInt(8, 7).putInt(12, 60);
+        ByteBuffer.wrap(newer).putInt(8, 8).putInt(12, 60);
         ByteBuffer.wrap(newer).putInt(56, Crc32c.of(newer, 0, 56));
         files.setContents(identity, newer);
         String message = assertOpenFails(ErrorCode.FILE_FORMAT_UNKNOWN, files.env(1), DATABASE);
-        assertTrue(message.contains("version 7") && message.contains("version 6"), message);
+        assertTrue(message.contains("version 8") && message.contains("version 7"), message);
     }
 
     @Test
@@ -192,7 +192,7 @@ class DatabaseFilesTest {
 
         assertTrue(message.contains("has unsupported format version 2"), message);
         assertEquals(ErrorCode.FILE_FORMAT_UNKNOWN, error.code());
-        assertEquals("This release of Tarn supports format version 6.", error.detail());
+        assertEquals("This release of Tarn supports format version 7.", error.detail());
         assertEquals(before, readDirectory(path));
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.txn.replica;
 
+import org.tarndb.storage.store.SortedStore;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
@@ -59,8 +60,8 @@ final class MemoryTableLimit implements CommitPipeline.Limit {
         }
         long rowBytes = StoreStatus.of(data.rows()).loadedBytes();
         long bytes = rowBytes;
-        for (int columnId : data.largeValues().columnIds()) {
-            bytes += StoreStatus.of(data.largeValues().store(columnId)).loadedBytes();
+        for (SortedStore values : data.largeValues().stores()) {
+            bytes += StoreStatus.of(values).loadedBytes();
         }
         for (IndexVersion index : data.indexes()) {
             // The steps of a build are not commits, so its registration must account for the whole index.

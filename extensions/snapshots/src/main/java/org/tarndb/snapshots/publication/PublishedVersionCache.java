@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.publication;
 
+import java.util.stream.Stream;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger;
 import java.util.Collection;
@@ -65,9 +66,9 @@ public final class PublishedVersionCache implements Evictable {
         return entry != null && entry.snapshotId() == snapshotId ? publishedRows.get(location) : null;
     }
 
-    /** Returns the cached rows, whose runs must be kept. */
+    /** Returns the cached rows and large values, whose runs must be kept. */
     synchronized Collection<SortedStore> stores() {
-        return publishedRows.values().stream().map(TableVersion::rows).toList();
+        return publishedRows.values().stream().flatMap(table -> Stream.concat(Stream.of(table.rows()), table.largeValues().stores().stream())).toList();
     }
 
     /** Returns whether the snapshot is known to contain exactly the table's rows in {@code version}. */

@@ -15,7 +15,7 @@ class PublishedLsmTableSqlTest {
 
     @Test
     void publishesOnlyChangesAcrossCompactionsAndRestarts() throws SQLException {
-        String url = "jdbc:tarn:" + directory.resolve("db") + ";memtable_size=16KB;cache_size=16KB";
+        String url = "jdbc:tarn:" + directory.resolve("db") + ";memtable_size=16KB;cache_size=16KB;large_value_size=2B";
         String location = "'" + directory.resolve("t").toUri() + "'";
         try (SqlClient sql = new SqlClient(url)) {
             sql.run(
