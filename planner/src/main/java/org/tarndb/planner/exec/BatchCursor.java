@@ -36,6 +36,11 @@ public final class BatchCursor implements Operator {
         return batch.position(row);
     }
 
+    /** Returns whether {@link #hasRow} would fetch a batch. */
+    public boolean isAtEndOfBatch() {
+        return row == batch.size();
+    }
+
     public void advance() {
         row++;
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.EvaluationContext;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -103,6 +104,13 @@ public final class Exprs {
         return expr instanceof ColumnRef column
                 ? replacement.apply(column)
                 : mapChildren(expr, child -> replaceColumns(child, replacement));
+    }
+
+    /** Returns a copy of an expression in which the parameters are replaced with their values. */
+    public static Expr bindParameters(Expr expr, EvaluationContext values) {
+        return expr instanceof ParameterRef parameter
+                ? new Literal(parameter.type(), parameter.value(values))
+                : mapChildren(expr, child -> bindParameters(child, values));
     }
 
     /** Returns whether a test holds for an expression or any of its descendants. */

@@ -1,5 +1,9 @@
 package org.tarndb.planner.optimizer;
 
+import org.apache.calcite.rex.RexInputRef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.planner.exec.setop.UnionAll;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -22,10 +26,13 @@ import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The planner for aggregation. It uses hash aggregation, with shortcuts for {@code count(*)} of a whole table and for
- * MIN or MAX of an indexed column.
+ * The planner for aggregation. It uses hash aggregation, which streams if a limit needs only the first groups of a sorted
+ * input. There are shortcuts for {@code count(*)} of a whole table and for MIN and MAX of indexed columns.
  */
 final class AggregatePlanner {
+    /** The number of input orders that are tried for a limit. */
+    private static final int MAX_ORDERS = 3;
+
     private final PhysicalPlanner planner;
 
     AggregatePlanner(PhysicalPlanner planner) {
@@ -40,10 +47,53 @@ final class AggregatePlanner {
         }
         Candidate input = planner.plan(aggregate.getInput(), RequiredProperties.NONE);
         Candidate allRows = hashAggregate(aggregate, input, ordered);
+        if (!isUngrouped(aggregate)) {
+            return required.rows() < allRows.rows() ? firstGroups(aggregate, required, allRows) : allRows;
+        }
         Candidate minMaxByIndex = minMaxByIndex(aggregate);
         // A full scan is cheaper only while the table is tiny.
         boolean scansAll = isWholeTable(aggregate.getInput());
         return minMaxByIndex != null && (scansAll || minMaxByIndex.cost() < allRows.cost()) ? minMaxByIndex : allRows;
+    }
+
+    /** Compares a plan that reads all rows with those that stream the groups of a sorted input. */
+    private Candidate firstGroups(Aggregate aggregate, RequiredProperties required, Candidate allRows) {
+        List<Integer> columns = aggregate.getGroupSet().toList();
+        if (required.order().stream().anyMatch(key -> key.column() >= columns.size())) {
+            return allRows;
+        }
+        List<List<SortKey>> orders = required.hasOrder()
+                ? List.of(required.order().stream()
+                        .map(key -> new SortKey(columns.get(key.column()), key.descending(), key.nullsFirst()))
+                        .toList())
+                : columns.stream()
+                        .limit(MAX_ORDERS)
+                        .map(column -> List.of(new SortKey(column, false, false)))
+                        .toList();
+        double inputRows = planner.estimator().rows(aggregate.getInput());
+        List<Candidate> candidates = new ArrayList<>(List.of(allRows));
+        for (List<SortKey> order : orders) {
+            double chunks = planner.estimator()
+                    .groups(aggregate.getInput(), order.stream().map(SortKey::column).toList());
+            double fraction = Math.min(1, required.rows() / allRows.rows() + 1 / chunks);
+            Candidate input = planner.plan(aggregate.getInput(), new RequiredProperties(order, inputRows * fraction));
+            if (input.ordered()) {
+                Candidate whole = hashAggregate(aggregate, input, true);
+                candidates.add(new Candidate(
+                        operator(aggregate, input.plan()).withPresorted(order),
+                        input.cost() + (whole.cost() - input.cost()) * fraction,
+                        true));
+            }
+        }
+        return JoinPlanner.cheapest(candidates, required);
+    }
+
+    private org.tarndb.planner.exec.aggregate.Aggregate operator(Aggregate aggregate, Plan input) {
+        return org.tarndb.planner.exec.aggregate.Aggregate.of(
+                input,
+                aggregate.getGroupSet().toList(),
+                OpaqueAggregate.calls(aggregate),
+                planner.estimator().rows(aggregate));
     }
 
     private static boolean isUngrouped(Aggregate aggregate) {
@@ -51,12 +101,10 @@ final class AggregatePlanner {
     }
 
     private Candidate hashAggregate(Aggregate aggregate, Candidate input, boolean ordered) {
-        double rows = planner.estimator().rows(aggregate);
-        Plan plan = org.tarndb.planner.exec.aggregate.Aggregate.of(
-                input.plan(), aggregate.getGroupSet().toList(), OpaqueAggregate.calls(aggregate), rows);
+        Plan plan = operator(aggregate, input.plan());
         double perRow =
                 Cost.HASH_PROBE + Cost.EVALUATE * aggregate.getAggCallList().size();
-        return new Candidate(plan, input.cost() + input.rows() * perRow + rows * Cost.HASH_INSERT, ordered);
+        return new Candidate(plan, input.cost() + input.rows() * perRow + plan.estimatedRows() * Cost.HASH_INSERT, ordered);
     }
 
     private static @Nullable Candidate countRows(Aggregate aggregate) {
@@ -65,45 +113,67 @@ final class AggregatePlanner {
         }
         AggregateCall call = OpaqueAggregate.calls(aggregate).get(0);
         RelNode input = aggregate.getInput();
+        int column = call.function() == AggregateFunction.COUNT ? call.arguments().get(0) : -1;
         while (input instanceof Project project
                 && project.getProjects().stream().allMatch(RexUtil::isDeterministic)) {
+            column = column >= 0 && project.getProjects().get(column) instanceof RexInputRef source
+                    ? source.getIndex()
+                    : -1;
             input = project.getInput();
         }
-        boolean allRows = call.function() == AggregateFunction.COUNT_STAR
-                && call.filter() == AggregateCall.NO_FILTER
-                && input instanceof TableScan;
-        CatalogTable table =
-                allRows && input.getTable() != null ? input.getTable().unwrap(CatalogTable.class) : null;
-        return table == null ? null : new Candidate(table.applyAsOf(new CountRows(table.table())), 1, true);
+        CatalogTable table = input instanceof TableScan scan ? scan.getTable().unwrap(CatalogTable.class) : null;
+        if (table == null || call.filter() != AggregateCall.NO_FILTER) {
+            return null;
+        }
+        TableDef def = table.table();
+        boolean countsEachRow = call.distinct()
+                ? def.primaryKey().equals(List.of(column))
+                : column >= 0 && column < def.columns().size() && !def.columns().get(column).nullable();
+        return call.function() == AggregateFunction.COUNT_STAR || countsEachRow
+                ? new Candidate(table.applyAsOf(new CountRows(def)), 1, true)
+                : null;
     }
 
     private static boolean isWholeTable(RelNode node) {
         return node instanceof TableScan || (node instanceof Project project && isWholeTable(project.getInput()));
     }
 
-    /** Plans MIN or MAX as {@code ORDER BY x LIMIT 1} over non-NULL values. Returns null if that would need a sort. */
+    /**
+     * Plans each MIN or MAX as {@code ORDER BY x LIMIT 1} over non-NULL values, and aggregates the resulting rows.
+     * Returns null if there is another call, or if one would need a sort.
+     */
     private @Nullable Candidate minMaxByIndex(Aggregate aggregate) {
-        if (!isUngrouped(aggregate) || aggregate.getAggCallList().size() != 1) {
-            return null;
-        }
-        AggregateCall call = OpaqueAggregate.calls(aggregate).get(0);
-        boolean max = call.function() == AggregateFunction.MAX;
         RelNode input = aggregate.getInput();
-        if ((!max && call.function() != AggregateFunction.MIN)
-                || call.filter() != AggregateCall.NO_FILTER
-                || !JoinPlanner.isSearchable(input)) {
+        List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
+        if (calls.isEmpty()
+                || !JoinPlanner.isSearchable(input)
+                || !calls.stream()
+                        .allMatch(call -> call.filter() == AggregateCall.NO_FILTER
+                                && (call.function() == AggregateFunction.MIN
+                                        || call.function() == AggregateFunction.MAX))) {
             return null;
         }
-        int column = call.arguments().get(0);
-        RelNode values = Rels.filter(
-                input,
-                Call.of(
-                        Intrinsic.IS_NOT_NULL,
-                        SqlType.BOOLEAN,
-                        Rels.columns(input).get(column)));
-        RelNode first =
-                Rels.sort(values, List.of(new SortKey(column, max, max)), null, new Literal(SqlType.BIGINT, 1L));
-        Candidate candidate = planner.plan(first, RequiredProperties.NONE);
-        return candidate.plan() instanceof Limit ? hashAggregate(aggregate, candidate, true) : null;
+        List<Plan> extremes = new ArrayList<>();
+        double cost = 0;
+        for (AggregateCall call : calls) {
+            boolean max = call.function() == AggregateFunction.MAX;
+            int column = call.arguments().get(0);
+            RelNode values = Rels.filter(
+                    input,
+                    Call.of(
+                            Intrinsic.IS_NOT_NULL,
+                            SqlType.BOOLEAN,
+                            Rels.columns(input).get(column)));
+            Candidate first = planner.plan(
+                    Rels.sort(values, List.of(new SortKey(column, max, max)), null, new Literal(SqlType.BIGINT, 1L)),
+                    RequiredProperties.NONE);
+            if (!(first.plan() instanceof Limit)) {
+                return null;
+            }
+            extremes.add(first.plan());
+            cost += first.cost();
+        }
+        Plan rows = extremes.size() == 1 ? extremes.get(0) : new UnionAll(extremes);
+        return hashAggregate(aggregate, new Candidate(rows, cost, true), true);
     }
 }

@@ -12,4 +12,9 @@ record Candidate(Plan plan, double cost, boolean ordered) {
     double rows() {
         return plan.estimatedRows();
     }
+
+    /** Returns how many rows must be read to get the first ones in the required order. */
+    double rowsRead(double required) {
+        return ordered ? Math.min(rows(), required) : rows();
+    }
 }

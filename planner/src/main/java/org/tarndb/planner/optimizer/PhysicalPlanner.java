@@ -33,6 +33,9 @@ import org.tarndb.storage.error.Cancellation;
  * Management System", SIGMOD 1979. Each instance plans one statement and is not thread-safe.
  */
 public final class PhysicalPlanner {
+    /** A merge keeps all of its inputs open. */
+    private static final int MAX_MERGED_INPUTS = 64;
+
     private final RowEstimator estimator;
     private final ScanPlanner scans;
     private final SnapshotPlanner snapshots;
@@ -135,7 +138,14 @@ public final class PhysicalPlanner {
         }
         boolean ordered = !required.hasOrder();
         if (all) {
-            return new Candidate(unionAll(inputs), cost, ordered);
+            Candidate concatenated = new Candidate(unionAll(inputs), cost, ordered);
+            if (ordered || required.rows() >= rows || inputs.size() > MAX_MERGED_INPUTS) {
+                return concatenated;
+            }
+            List<Candidate> sorted = setOp.getInputs().stream()
+                    .map(input -> sorts.inOrder(input, required))
+                    .toList();
+            return JoinPlanner.cheapest(List.of(concatenated, SortPlanner.merge(sorted, required)), required);
         }
         SetKind kind = setOp instanceof Union
                 ? SetKind.UNION

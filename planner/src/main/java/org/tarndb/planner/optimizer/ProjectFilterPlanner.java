@@ -79,7 +79,7 @@ final class ProjectFilterPlanner {
         Candidate input = planner.plan(source, new RequiredProperties(required.order(), required.rows() / fraction));
         Expr condition = Logical.and(Rexes.toExpr(conjuncts));
         Plan plan = new Filter(input.plan(), ExprCompiler.compile(condition), Math.min(rows, input.rows()));
-        return new Candidate(plan, input.cost() + input.rows() * Cost.EVALUATE, input.ordered());
+        return new Candidate(plan, input.cost() + input.rowsRead(required.rows() / fraction) * Cost.EVALUATE, input.ordered());
     }
 
     private static boolean canPushThrough(Project project, List<RexNode> conjuncts) {
@@ -107,7 +107,7 @@ final class ProjectFilterPlanner {
         }
 
         CatalogTable table = scan.getTable().unwrapOrThrow(CatalogTable.class);
-        return JoinPlanner.cheapest(planner.scans().plan(scan, table, conjuncts, fields, used, required), required);
+        return planner.scans().plan(scan, table, conjuncts, fields, used, required);
     }
 
     /** Returns the cost of a candidate, plus the cost of sorting if it lacks the required order. */
@@ -141,16 +141,19 @@ final class ProjectFilterPlanner {
         if (source instanceof TableScan scan) {
             return planProjectedScan(project, scan, conjuncts, required);
         }
-        Candidate input = planner.plan(
-                project.getInput(),
-                new RequiredProperties(orderBelow(project.getProjects(), required.order()), required.rows()));
+        Candidate input = planner.plan(project.getInput(), below(required, orderBelow(project.getProjects(), required.order())));
         boolean ordered = satisfiesOrder(project, input, required);
         List<Integer> plainColumns = projectedColumns(input.plan());
         if (plainColumns == null) {
-            return addProjection(project, input, IntUnaryOperator.identity(), ordered);
+            return addProjection(project, input, IntUnaryOperator.identity(), ordered, required);
         }
         Candidate below = new Candidate(input.plan().inputs().get(0), input.cost(), input.ordered());
-        return addProjection(project, below, plainColumns::get, ordered);
+        return addProjection(project, below, plainColumns::get, ordered, required);
+    }
+
+    /** Returns the properties for a projection's input. If it cannot provide the order, a sort reads all of it. */
+    private static RequiredProperties below(RequiredProperties required, List<SortKey> order) {
+        return required.hasOrder() && order.isEmpty() ? RequiredProperties.NONE : required.withOrder(order);
     }
 
     /** Returns the input columns if the plan is a projection of plain column references, otherwise null. */
@@ -185,12 +188,12 @@ final class ProjectFilterPlanner {
         List<Integer> scanFields = fields;
         List<SortKey> order = orderOfScan(project, scan, required.order());
         ImmutableBitSet used = Rexes.inputFields(project.getProjects());
-        Candidate input = scan(scan, conjuncts, scanFields, used, new RequiredProperties(order, required.rows()));
+        Candidate input = scan(scan, conjuncts, scanFields, used, below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         if (isIdentity(project.getProjects(), scanFields)) {
             return new Candidate(input.plan(), input.cost(), ordered);
         }
-        return addProjection(project, input, scanFields::indexOf, ordered);
+        return addProjection(project, input, scanFields::indexOf, ordered, required);
     }
 
     /**
@@ -256,11 +259,11 @@ final class ProjectFilterPlanner {
     }
 
     private static Candidate addProjection(
-            Project project, Candidate input, IntUnaryOperator columns, boolean ordered) {
+            Project project, Candidate input, IntUnaryOperator columns, boolean ordered, RequiredProperties required) {
         List<Expr> expressions = Rexes.toExpr(project.getProjects(), columns);
         Plan plan = input.plan() instanceof ValuesScan values && values.rows().equals(List.of(List.of()))
                 ? ValuesScan.of(List.of(expressions), Rels.types(project))
                 : org.tarndb.planner.exec.Project.of(input.plan(), expressions);
-        return new Candidate(plan, input.cost() + input.rows() * Cost.EVALUATE, ordered);
+        return new Candidate(plan, input.cost() + input.rowsRead(required.rows()) * Cost.EVALUATE, ordered);
     }
 }

@@ -1,5 +1,11 @@
 package org.tarndb.planner.optimizer;
 
+import java.util.function.Function;
+import org.tarndb.planner.exec.setop.UnionAll;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.exec.scan.ScanOrder;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -30,13 +36,32 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 
 /**
- * The enumeration of access paths for a table.
+ * The choice of an access path for a table.
  *
  * <p>The primary key and each active index can offer a path with equality bounds on the leading key parts, a range on
- * the next part, and a scan direction. Remaining conditions become a filter. A partial index is usable only if the
- * conditions imply its predicate. An index that covers all needed columns allows an index-only scan.
+ * the next part, and an order. Remaining conditions become a filter. A partial index is usable only if the conditions
+ * imply its predicate. An index that covers all needed columns allows an index-only scan. If these paths are expensive,
+ * skip scans and a separate path for each operand of an OR are considered too.
  */
 final class ScanPlanner {
+    /** The cost up to which a plain path is accepted. Estimating the other kinds adds work to every execution. */
+    private static final double CHEAP = 200;
+
+    /** The number of values of a skipped part above which a skip scan is not considered. */
+    private static final double MAX_SKIPPED_VALUES = 200;
+
+    /** The number of cursors that a scan may keep open. */
+    private static final double MAX_MERGED = 1000;
+
+    /** Each branch of an OR tests all earlier ones. */
+    private static final int MAX_BRANCHES = 16;
+
+    /**
+     * The extra rows that a filter is assumed to reject for each row of a limit. Matches are often at the far end, as in
+     * a queue, so an index that needs no filter is safer.
+     */
+    private static final double FILTER_RISK = 20;
+
     private final TableStatistics statistics;
     private final KeyRangeEstimator keys;
     private final RowEstimator estimator;
@@ -56,135 +81,129 @@ final class ScanPlanner {
 
     /** The inputs shared by all access paths for one scan. */
     private record Request(
+            TableScan scan,
             CatalogTable source,
-            TableDef table,
-            TableTerms terms,
-            ImplicationProver implication,
-            ScanConditions conditions,
+            List<Expr> conjuncts,
             List<Integer> fields,
             ImmutableBitSet used,
-            List<Integer> columns,
+            RequiredProperties required) {
+        TableDef table() {
+            return source.table();
+        }
 
-            List<SortKey> order,
-            double requiredRows,
-            double resultRows) {
+        List<Integer> columns() {
+            return fields.stream().map(source::column).toList();
+        }
+
         /** Returns the scan columns, with UNUSED in place of those that neither the filter nor the parent reads. */
         List<Integer> columnsUsed(List<Expr> filter) {
             BitSet needed = used.toBitSet();
             filter.forEach(condition -> Exprs.collectColumns(condition, needed));
-            return IntStream.range(0, columns.size())
-                    .map(i -> needed.get(fields.get(i)) ? columns.get(i) : TableColumns.UNUSED)
-                    .boxed()
+            return fields.stream()
+                    .map(field -> needed.get(field) ? source.column(field) : TableColumns.UNUSED)
                     .toList();
         }
     }
 
-    /** An access path and the number of bounded key parts. A primary key lookup uses the maximum count. */
-    private record Path(Candidate candidate, int boundParts) {}
-
     /**
-     * Returns a candidate for each usable access path.
+     * Returns the cheapest access path.
      *
      * @param fields the table fields to output, in order; must include all fields used by the conjuncts
      * @param used the fields that the parent reads
      * @param required the required properties, with the order expressed in {@link TableTerms} numbers
      */
-    List<Candidate> plan(
+    Candidate plan(
             TableScan scan,
             CatalogTable table,
             List<RexNode> conjuncts,
             List<Integer> fields,
             ImmutableBitSet used,
             RequiredProperties required) {
-        TableTerms terms = statistics.terms(table.table());
-        ScanConditions conditions = ScanConditions.of(Rexes.toExpr(conjuncts), terms);
-        double resultRows = statistics.rows(table.table());
-        for (RexNode conjunct : conjuncts) {
-            resultRows *= estimator.selectivity(scan, conjunct);
-        }
-        Request request = new Request(
-                table,
-                table.table(),
-                terms,
-                new ImplicationProver(terms),
-                conditions,
-                fields,
-                used,
-                fields.stream().map(table::column).toList(),
-                required.order(),
-                required.rows(),
-                resultRows);
-        List<Path> paths = new ArrayList<>();
-        addPath(request, null, paths);
-        for (IndexDef index : table.table().indexes()) {
-            if (index.isActive()) {
-                addPath(request, index, paths);
+        Request request = new Request(scan, table, Rexes.toExpr(conjuncts), fields, used, required);
+        List<Candidate> paths = new ArrayList<>(List.of(search(request)));
+        for (int i = 0; i < conjuncts.size() && paths.get(0).cost() > CHEAP; i++) {
+            if (request.conjuncts.get(i) instanceof Logical or
+                    && or.kind() == Logical.Kind.OR
+                    && request.conjuncts.stream().noneMatch(Exprs::isVolatile)) {
+                addUnions(request, i, branches(or, terms(table)), paths);
             }
         }
-        // Costs tie when the table is empty. The caller then takes the first path, so list the most selective first.
-        return paths.stream()
-                .sorted(Comparator.comparingInt(Path::boundParts).reversed())
-                .map(Path::candidate)
-                .filter(candidate -> allowedPaths.allows(candidate.plan()) || paths.size() == 1)
-                .toList();
+        return JoinPlanner.cheapest(paths, required);
     }
 
-    private void addPath(Request request, @Nullable IndexDef index, List<Path> paths) {
-        List<Expr> predicate = index == null ? List.of() : request.terms.predicate(index);
-        if (predicate == null
-                || !(predicate.isEmpty() || request.implication.implies(request.conditions.conjuncts(), predicate))) {
-            return;
+    /** Returns the cheapest search of one key. */
+    private Candidate search(Request request) {
+        List<KeyAccess> searches = new ArrayList<>(statistics.searches(request.table(), request.conjuncts));
+        // Costs tie when the table is empty. The first path is then taken, so list the most selective first.
+        searches.sort(Comparator.comparing((KeyAccess access) -> !access.isUniqueLookup())
+                .thenComparingInt(access -> access.unused().size()));
+        ScanConditions conditions = ScanConditions.of(request.conjuncts, terms(request.source));
+        double resultRows = statistics.rows(request.table())
+                * estimator.selectivity(request.scan, Rexes.toRex(Logical.and(request.conjuncts)));
+        List<Candidate> paths = new ArrayList<>();
+        for (KeyAccess access : searches) {
+            addPath(request, conditions, access, resultRows, paths);
+            if (access.isUniqueLookup() && !paths.isEmpty()) {
+                return paths.get(0);
+            }
         }
-        KeyAccess access = request.conditions.access(request.table, index);
-        if (index == null && access.isUniqueLookup()) {
-            Plan lookup = access.plan(
-                    request.columns, false, filter(request, access.residual()), Math.min(1, request.resultRows));
-            paths.add(new Path(
-                    new Candidate(
-                            request.source.applyAsOf(lookup),
-                            Cost.SEEK * Cost.randomAccess(statistics.rows(request.table)),
-                            true),
-                    Integer.MAX_VALUE));
-            return;
+        if (JoinPlanner.cheapest(paths, request.required).cost() > CHEAP) {
+            for (KeyAccess access : searches) {
+                KeyAccess skip = access.unused().isEmpty() ? null : conditions.skipScan(access.table(), access.index());
+                if (skip != null && keys.prefixes(skip, skip.listedParts() + 1) <= MAX_SKIPPED_VALUES) {
+                    addPath(request, conditions, skip, resultRows, paths);
+                }
+            }
         }
-        ScanDirection order = ScanDirection.of(request.table, index, access.bounds(), request.order, request.terms);
-        if (index == null || !access.bounds().isEmpty() || order != ScanDirection.NONE || !predicate.isEmpty()) {
-            // Conditions that a partial index predicate implies need not be checked again.
-            List<Expr> residual = access.residual().stream()
-                    .filter(condition ->
-                            predicate.isEmpty() || !request.implication.implies(predicate, List.of(condition)))
-                    .toList();
-            paths.add(new Path(
-                    scan(request, access, residual, order), access.bounds().size()));
-        }
+        return JoinPlanner.cheapest(paths, request.required);
     }
 
-    private static @Nullable Expr filter(Request request, List<Expr> residual) {
-        return residual.isEmpty() ? null : Exprs.remapColumns(Logical.and(residual), request.fields::indexOf);
-    }
-
-    private Candidate scan(Request request, KeyAccess access, List<Expr> residual, ScanDirection order) {
+    private void addPath(
+            Request request, ScanConditions conditions, KeyAccess access, double resultRows, List<Candidate> paths) {
         IndexDef index = access.index();
-        List<Sargable> bounds = access.bounds();
-        double scanned = Math.max(keys.rows(request.table, index, bounds), 0);
-        double result = Math.min(request.resultRows, scanned);
-        boolean ordered = request.order.isEmpty() || order != ScanDirection.NONE;
-        Expr filter = filter(request, residual);
-        double read = scanned;
-        if (ordered && request.requiredRows < result) {
-            read = scanned * request.requiredRows / result;
+        ScanOrder order =
+                new OrderMatcher(access, terms(request.source), conditions.fixedTerms(), request.required.order()).match();
+        boolean narrows = index == null || access.isBounded() || !index.coversAllRows();
+        if (narrows && (order == null || order.merges())) {
+            addPath(request, access, null, resultRows, paths);
         }
+        if (order != null
+                && (narrows || request.required.hasOrder())
+                && keys.prefixes(access, order.ignoredParts()) <= MAX_MERGED) {
+            addPath(request, access, order, resultRows, paths);
+        }
+    }
 
-        boolean descending = order == ScanDirection.BACKWARD;
-        List<Integer> used = request.columnsUsed(residual);
-        boolean fetches = index != null && !covers(request.table, index, used);
+    /** Adds the path for a search. {@code order} is null if the path does not provide the required order. */
+    private void addPath(
+            Request request, KeyAccess access, @Nullable ScanOrder order, double resultRows, List<Candidate> paths) {
+        IndexDef index = access.index();
+        double scanned = keys.rows(access);
+        double result = Math.min(resultRows, scanned);
+        Expr filter = access.residual().isEmpty()
+                ? null
+                : Exprs.remapColumns(Logical.and(access.residual()), request.fields::indexOf);
+        double read = scanned;
+        if (order != null && request.required.rows() < result) {
+            double risk = access.unused().isEmpty() ? 0 : FILTER_RISK;
+            read = Math.min(scanned, request.required.rows() * (scanned / result + risk));
+        }
+        ScanOrder direction = order == null ? ScanOrder.FORWARD : order;
+        List<Integer> used = request.columnsUsed(access.residual());
+        boolean fetches = index != null && !covers(request.table(), index, used);
         Plan plan = index == null || fetches
-                ? access.plan(request.columns, descending, filter, result)
-                : access.scan(true, used, descending, filter, result);
-        double random = Cost.randomAccess(statistics.rows(request.table));
-        double perRow = 1 + (fetches ? Cost.FETCH * random : 0) + (filter == null ? 0 : Cost.EVALUATE);
-        double cost = seeks(bounds) * Cost.SEEK * random + read * perRow;
-        return new Candidate(request.source.applyAsOf(plan), cost, ordered);
+                ? access.plan(request.columns(), direction, filter, result)
+                : access.scan(true, used, direction, filter, result);
+        double random = Cost.randomAccess(statistics.rows(request.table()));
+        double perRow = 1
+                + (fetches ? Cost.FETCH * random : 0)
+                + (filter == null ? 0 : Cost.EVALUATE)
+                + (direction.merges() ? Cost.HASH_PROBE : 0);
+        double cost = keys.seeks(access) * Cost.SEEK * random
+                + (index == null && access.isUniqueLookup() ? 0 : read * perRow);
+        if (allowedPaths.allows(plan)) {
+            paths.add(new Candidate(request.source.applyAsOf(plan), cost, order != null));
+        }
     }
 
     /** Returns whether an index covers all of the columns. */
@@ -193,12 +212,64 @@ final class ScanPlanner {
                 .allMatch(column -> column == TableColumns.UNUSED || EntryColumns.covers(table, index, column));
     }
 
-    private static double seeks(List<Sargable> bounds) {
-        double seeks = 1;
-        for (Sargable bound : bounds) {
-            seeks *= Math.max(
-                    1, Math.max(bound.estimatedPoints(), bound.intervals().size()));
+    /** Returns the operands of an OR, combining neighbors that one search can cover. */
+    private static List<Expr> branches(Logical or, TableTerms terms) {
+        List<List<Expr>> groups = new ArrayList<>();
+        int previous = TableTerms.NONE;
+        for (Expr operand : or.operands()) {
+            Sargable sargable = Sargable.of(operand, terms);
+            int term = sargable == null ? TableTerms.NONE : sargable.term();
+            if (term == TableTerms.NONE || term != previous) {
+                groups.add(new ArrayList<>());
+            }
+            groups.get(groups.size() - 1).add(operand);
+            previous = term;
         }
-        return seeks;
+        return groups.stream().map(Logical::or).toList();
+    }
+
+    /**
+     * Adds the paths that replace the OR at some position with a search for each branch. A branch rejects the rows of
+     * the earlier ones, so no duplicates need to be removed, and no operand sees a row that it did not see before.
+     */
+    private void addUnions(Request request, int position, List<Expr> branches, List<Candidate> paths) {
+        if (branches.size() < 2 || branches.size() > MAX_BRANCHES) {
+            return;
+        }
+        RequiredProperties required = request.required;
+        List<SortKey> order = required.order().stream()
+                .map(key -> new SortKey(request.fields.indexOf(key.column()), key.descending(), key.nullsFirst()))
+                .toList();
+        List<Candidate> unordered = new ArrayList<>();
+        List<Candidate> ordered = new ArrayList<>();
+        boolean mayMerge = required.hasOrder() && order.stream().allMatch(key -> key.column() >= 0);
+        double cost = 0;
+        for (int i = 0; i < branches.size(); i++) {
+            List<Expr> conjuncts = new ArrayList<>(request.conjuncts);
+            conjuncts.remove(position);
+            conjuncts.addAll(position, Exprs.conjuncts(branches.get(i)));
+            conjuncts.addAll(
+                    position,
+                    branches.subList(0, i).stream()
+                            .map(earlier -> Call.of(Intrinsic.IS_NOT_TRUE, SqlType.BOOLEAN, earlier))
+                            .toList());
+            Function<RequiredProperties, Candidate> branch = properties -> search(new Request(
+                    request.scan,
+                    request.source,
+                    conjuncts,
+                    request.fields,
+                    ImmutableBitSet.of(request.fields),
+                    properties));
+            unordered.add(branch.apply(RequiredProperties.NONE));
+            if (mayMerge) {
+                ordered.add(branch.apply(required));
+            }
+            cost += unordered.get(i).cost();
+        }
+        paths.add(new Candidate(
+                new UnionAll(unordered.stream().map(Candidate::plan).toList()), cost, !required.hasOrder()));
+        if (mayMerge) {
+            paths.add(SortPlanner.merge(ordered, required.withOrder(order)));
+        }
     }
 }

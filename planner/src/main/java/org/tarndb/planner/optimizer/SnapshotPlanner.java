@@ -58,9 +58,9 @@ final class SnapshotPlanner {
         ScanConditions conditions = ScanConditions.of(Rexes.toExpr(conjuncts), terms);
         List<SnapshotScan.ColumnBounds> bounds = new ArrayList<>();
         for (int column = 0; column < table.columnTypes().size(); column++) {
-            ScanConditions.Bound bound = conditions.bestBound(column);
+            Sargable bound = conditions.bestBound(column);
             if (bound != null) {
-                bounds.add(new SnapshotScan.ColumnBounds(column, Sargable.keyBounds(List.of(bound.sargable()))));
+                bounds.add(new SnapshotScan.ColumnBounds(column, Sargable.keyBounds(List.of(bound))));
             }
         }
         return bounds;

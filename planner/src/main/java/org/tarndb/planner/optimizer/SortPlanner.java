@@ -1,5 +1,8 @@
 package org.tarndb.planner.optimizer;
 
+import org.apache.calcite.rel.RelNode;
+import org.tarndb.planner.exec.sort.SortedMerge;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.core.Sort;
@@ -11,8 +14,14 @@ import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 
-/** The planner for ORDER BY, OFFSET and FETCH. It omits the sort for ordered input and uses top-N for a limit. */
+/**
+ * The planner for ORDER BY, OFFSET and FETCH. It omits the sort for ordered input. For a limit, it uses top-N and also
+ * considers an incremental sort.
+ */
 final class SortPlanner {
+
+    /** The longest prefix of the keys that is requested for an incremental sort. */
+    private static final int MAX_PRESORTED = 3;
 
     private final PhysicalPlanner planner;
 
@@ -27,31 +36,87 @@ final class SortPlanner {
                         key.getDirection().isDescending(),
                         key.nullDirection == RelFieldCollation.NullDirection.FIRST))
                 .toList();
-        double offset = sort.offset == null ? 0 : RowEstimator.count(sort.offset);
-        double fetch = sort.fetch == null ? Double.POSITIVE_INFINITY : RowEstimator.count(sort.fetch);
+        double offset = sort.offset == null ? 0 : planner.estimator().count(sort.offset);
+        double fetch = sort.fetch == null ? Double.POSITIVE_INFINITY : planner.estimator().count(sort.fetch);
         boolean limited = sort.offset != null || sort.fetch != null;
         List<SortKey> order = keys.isEmpty() && !limited ? required.order() : keys;
         double needed = Math.min(fetch, required.rows()) + offset;
-        Candidate input = planner.plan(sort.getInput(), new RequiredProperties(order, needed));
-        double rows = Math.min(Math.max(input.rows() - offset, 0), fetch);
-
+        Sorted input = sorted(sort.getInput(), new RequiredProperties(order, needed), !keys.isEmpty());
+        double rows = Math.min(Math.max(input.source.rows() - offset, 0), fetch);
         Expr offsetExpr = sort.offset == null ? null : Rexes.toExpr(sort.offset);
         Expr fetchExpr = sort.fetch == null ? null : Rexes.toExpr(sort.fetch);
-        Plan plan = input.plan();
-        double cost = input.cost();
-        if (!keys.isEmpty() && !input.ordered()) {
+        Plan plan = input.source.plan();
+        double cost = input.source.cost();
+        if (input.presorted < keys.size()) {
             if (fetchExpr != null) {
-                plan = TopN.of(plan, keys, offsetExpr, fetchExpr, false, rows);
-                return new Candidate(plan, cost + Cost.topN(input.rows(), fetch + offset), isPrefix(required, keys));
+                plan = TopN.of(plan, keys, input.presorted, offsetExpr, fetchExpr, false, rows);
+                return new Candidate(
+                        plan, cost + Cost.topN(input.rows, Math.min(input.rows, fetch + offset)), isPrefix(required, keys));
             }
-            plan = new org.tarndb.planner.exec.sort.Sort(plan, keys);
-            cost += Cost.sort(input.rows());
+            plan = new org.tarndb.planner.exec.sort.Sort(plan, keys, input.presorted);
+            cost += Cost.sort(input.rows);
         }
         if (limited) {
             plan = Limit.of(plan, offsetExpr, fetchExpr, rows);
         }
-        boolean ordered = keys.isEmpty() && !limited ? input.ordered() : isPrefix(required, keys);
+        boolean ordered = keys.isEmpty() && !limited ? input.source.ordered() : isPrefix(required, keys);
         return new Candidate(plan, cost, ordered);
+    }
+
+    /**
+     * The input of a sort.
+     *
+     * @param presorted the number of leading keys whose order it has
+     * @param rows the number of rows that the sort reads
+     */
+    private record Sorted(Candidate source, int presorted, double rows) {
+        double cost(double needed) {
+            return source.cost() + Cost.topN(rows, Math.min(rows, needed));
+        }
+    }
+
+    /** Plans an input with as much of an order as pays off. */
+    private Sorted sorted(RelNode rel, RequiredProperties required, boolean sorts) {
+        Candidate whole = planner.plan(rel, required);
+        if (whole.ordered() || !sorts) {
+            return new Sorted(whole, required.order().size(), whole.rows());
+        }
+        Sorted best = new Sorted(whole, 0, whole.rows());
+        int longest = required.rows() < whole.rows() ? Math.min(required.order().size() - 1, MAX_PRESORTED) : 0;
+        for (int count = longest; count > 0 && best.presorted == 0; count--) {
+            List<SortKey> prefix = required.order().subList(0, count);
+            double groups = planner.estimator()
+                    .groups(rel, prefix.stream().map(SortKey::column).toList());
+            double rows = Math.min(whole.rows(), required.rows() + whole.rows() / groups);
+            Sorted partial = new Sorted(planner.plan(rel, new RequiredProperties(prefix, rows)), count, rows);
+            if (partial.source.ordered() && partial.cost(required.rows()) < best.cost(required.rows())) {
+                best = partial;
+            }
+        }
+        return best;
+    }
+
+    /** Plans a relation in a required order, adding a sort if necessary. */
+    Candidate inOrder(RelNode rel, RequiredProperties required) {
+        Sorted input = sorted(rel, required, true);
+        return input.presorted == required.order().size()
+                ? input.source
+                : new Candidate(
+                        new org.tarndb.planner.exec.sort.Sort(input.source.plan(), required.order(), input.presorted),
+                        input.source.cost() + Cost.sort(input.rows),
+                        true);
+    }
+
+    /** Merges inputs in the required order, sorting those that lack it. */
+    static Candidate merge(List<Candidate> inputs, RequiredProperties required) {
+        List<Plan> plans = new ArrayList<>();
+        double cost = 0;
+        for (Candidate input : inputs) {
+            plans.add(input.ordered() ? input.plan() : new org.tarndb.planner.exec.sort.Sort(input.plan(), required.order()));
+            cost += input.cost() + (input.ordered() ? 0 : Cost.sort(input.rows()));
+        }
+        Plan plan = new SortedMerge(plans, required.order());
+        return new Candidate(plan, cost + Math.min(plan.estimatedRows(), required.rows()) * Cost.HASH_PROBE, true);
     }
 
     private static boolean isPrefix(RequiredProperties required, List<SortKey> keys) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.prepare;
 
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ import org.tarndb.txn.view.ReadView;
  * @param asOfNodes the AS OF nodes, each bound to the catalog of a historical version
  * @param snapshotScans the table snapshot scans, each bound to one snapshot version
  * @param snapshotSources all table snapshots that planning opened, including those whose scans were optimized away
+ * @param guards the conditions on the values of an execution. The plan must not run unless {@code variants} chooses it.
  */
 public record PlannedStatement(
         Catalog catalog,
@@ -49,7 +51,9 @@ public record PlannedStatement(
         List<AsOf> asOfNodes,
         RequiredPrivileges privileges,
         List<SnapshotScan> snapshotScans,
-        List<SnapshotSource> snapshotSources) {
+        List<SnapshotSource> snapshotSources,
+        List<PlanGuards.Guard> guards,
+        PlanVariants variants) {
     /** A statement is replanned when a table grows or shrinks by this factor. */
     private static final long REPLAN_FACTOR = 8;
     /** Up to this row count, the choice of plan does not matter. */
@@ -60,7 +64,9 @@ public record PlannedStatement(
             Map<Integer, SqlType> parameterTargets,
             ReadView view,
             List<SnapshotSource> snapshotSources,
-            RequiredPrivileges privileges) {
+            RequiredPrivileges privileges,
+            List<PlanGuards.Guard> guards,
+            PlanVariants variants) {
         PlannedStatement planned = new PlannedStatement(
                 view.catalog(),
                 plan,
@@ -71,7 +77,9 @@ public record PlannedStatement(
                 new ArrayList<>(0),
                 privileges,
                 new ArrayList<>(0),
-                snapshotSources);
+                snapshotSources,
+                guards,
+                variants);
         if ((plan instanceof ExplainPlan explain ? explain.explained() : planned.executable()) instanceof DmlPlan dml) {
             planned.targets.add(dml.table());
         }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.prepare;
 
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
@@ -50,7 +51,8 @@ public final class QueryPlanners {
             ReadView view,
             List<@Nullable SqlType> parameterTypes,
             StatementContext execution,
-            PrivilegeCollector privileges) {
+            PrivilegeCollector privileges,
+            PlanGuards guards) {
         BindContext context = new BindContext(
                 new NameResolver(view.catalog(), searchPath),
                 new ParameterTypes(parameterTypes, execution.parameterTargets()),
@@ -60,7 +62,7 @@ public final class QueryPlanners {
         return new DefaultQueryPlanner(
                 context,
                 () -> new QueryCompilation(
-                        context, new PlanContext(view, execution, this::systemViews, AccessPaths.ALL)),
+                        context, new PlanContext(view, execution, this::systemViews, AccessPaths.ALL, guards)),
                 useFastPath);
     }
 

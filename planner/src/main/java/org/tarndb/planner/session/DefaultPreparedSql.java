@@ -209,6 +209,11 @@ final class DefaultPreparedSql implements PreparedSql {
         literals = null;
     }
 
+    /** Switches to another variant of the same plan. */
+    void setVariant(PlannedStatement variant) {
+        planned = variant;
+    }
+
     private static List<SqlType.Field> resultType(PlannedStatement statement) {
         return statement.plan().columns().stream()
                 .map(column -> new SqlType.Field(column.label(), column.type()))

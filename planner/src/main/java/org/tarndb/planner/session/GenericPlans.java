@@ -33,9 +33,6 @@ final class GenericPlans {
     private static final int REQUIRED_MATCHES = 2;
     /** The number of statements to skip before a rejected generic plan is considered again. */
     private static final int RETRY_INTERVAL = 100;
-    /** A longer full scan costs more than planning, and other literals might avoid it. */
-    private static final long MAX_SCANNED_ROWS = 10_000;
-
     private record Key(SearchPath path, String text, List<@Nullable SqlType> types) {}
 
     /** @param matches the number of custom plans that matched, or the negated number of statements to skip */
@@ -65,7 +62,7 @@ final class GenericPlans {
             return instance;
         }
         DefaultPreparedSql custom = session.preparer().prepareCustom(sql, cancellation);
-        candidates.put(key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, cancellation));
+        candidates.put(key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape.values(), cancellation));
         return custom;
     }
 
@@ -91,16 +88,23 @@ final class GenericPlans {
                 || !session.preparer().canUse(planned)) {
             return null;
         }
+        Parameters literals = toParameters(values, planned);
+        return literals == null
+                ? null
+                : DefaultPreparedSql.withGenericPlan(session, parsed.withSql(sql), planned, literals);
+    }
+
+    private static @Nullable Parameters toParameters(List<Object> values, PlannedStatement planned) {
+        List<SqlType> types = planned.plan().parameterTypes();
         Parameters literals = new Parameters(values.size());
         for (int i = 0; i < values.size(); i++) {
-            SqlType type = planned.plan().parameterTypes().get(i);
-            Object value = convert(values.get(i), type);
+            Object value = types.size() == values.size() ? convert(values.get(i), types.get(i)) : null;
             if (value == null) {
                 return null;
             }
-            literals.set(i, type, value);
+            literals.set(i, types.get(i), value);
         }
-        return DefaultPreparedSql.withGenericPlan(session, parsed.withSql(sql), planned, literals);
+        return literals;
     }
 
     /** Returns a parameter value, or null if the analyzer must see the literal, as with {@code 'today'}. */
@@ -119,7 +123,7 @@ final class GenericPlans {
     }
 
     private static Candidate evaluate(
-            Candidate candidate, Key key, DefaultPreparedSql custom, Cancellation cancellation) {
+            Candidate candidate, Key key, DefaultPreparedSql custom, List<Object> values, Cancellation cancellation) {
         if (candidate.matches() < 0) {
             return skipping(-candidate.matches() - 1);
         }
@@ -131,14 +135,15 @@ final class GenericPlans {
             ParsedStatement parsed =
                     engine.withParameterTypes(engine.parse(key.text(), key.path(), cancellation), key.types());
             PlannedStatement planned = custom.session().preparer().plan(parsed, cancellation);
-            StatementPlan plan = planned.plan();
-            boolean same = plan.parameterTypes().size() == key.types().size()
-                    && describe(plan).equals(describe(custom.planned().plan()));
-            return same
-                    ? new Candidate(
-                            parsed,
-                            planned,
-                            planned == candidate.planned() ? Math.min(candidate.matches() + 1, REQUIRED_MATCHES) : 1)
+            Parameters literals = toParameters(values, planned);
+            PlannedStatement variant = literals == null
+                    ? null
+                    : custom.session().preparer().forValues(parsed, planned, literals, cancellation);
+            boolean again = candidate.planned() != null && candidate.planned().variants() == planned.variants();
+            return variant != null
+                            && describe(variant.plan())
+                                    .equals(describe(custom.planned().plan()))
+                    ? new Candidate(parsed, variant, again ? Math.min(candidate.matches() + 1, REQUIRED_MATCHES) : 1)
                     : skipping(RETRY_INTERVAL);
         } catch (TarnException e) {
             // The statement needs some of its literals.
@@ -146,21 +151,14 @@ final class GenericPlans {
         }
     }
 
-    /** Whether a partial or expression index is usable depends on the literals. */
+    /** Whether an expression index is usable depends on the literals. */
     private static boolean isShareable(PlannedStatement planned) {
         return planned.asOfNodes().isEmpty()
                 && planned.snapshotSources().isEmpty()
                 && planned.sizes().stream()
-                        .allMatch(size -> size.table().indexes().stream()
-                                        .allMatch(index -> index.shape().predicate() == null
-                                                && index.columns().stream()
-                                                        .allMatch(column -> column.expression() == null))
-                                && (size.rows() <= MAX_SCANNED_ROWS
-                                        || nodes(planned.plan().operators())
-                                                .noneMatch(node -> node instanceof TableScan scan
-                                                        && scan.index() == null
-                                                        && scan.table() == size.table()
-                                                        && scan.bounds().isAll())));
+                        .flatMap(size -> size.table().indexes().stream())
+                        .flatMap(index -> index.columns().stream())
+                        .allMatch(column -> column.expression() == null);
     }
 
     /** Returns the properties that the generic plan must have in common with a custom plan. */

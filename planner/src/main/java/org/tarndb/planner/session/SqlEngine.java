@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.prepare.PlanVariants;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -213,32 +215,46 @@ public final class SqlEngine implements AutoCloseable {
 
     /** Returns the cached plan if it is valid for this execution, or else plans the statement. */
     PlannedStatement plan(DefaultSession session, ParsedStatement parsed, ReadView view, StatementContext context) {
-        boolean shared = !(parsed.statement() instanceof SessionStatement);
         PlannedStatement planned = parsed.planFor(view, context);
-        if (shared) {
-            (planned == null ? planMisses : planHits).increment();
-        }
         if (planned != null) {
+            planHits.increment();
             return planned;
+        }
+        planned = planVariant(session, parsed, view, context, new PlanVariants());
+        // A plan for a catalog with uncommitted changes is of no use to other sessions.
+        if (!(parsed.statement() instanceof SessionStatement)
+                && view.catalog() == database.confirmed().catalog()) {
+            parsed.setPlan(planned);
+        }
+        return planned;
+    }
+
+    /** Plans a statement for the values of an execution. */
+    PlannedStatement planVariant(
+            DefaultSession session,
+            ParsedStatement parsed,
+            ReadView view,
+            StatementContext context,
+            PlanVariants variants) {
+        if (!(parsed.statement() instanceof SessionStatement)) {
+            planMisses.increment();
         }
         try {
             PrivilegeCollector privileges = new PrivilegeCollector();
-            planned = PlannedStatement.of(
-                    new StatementPlanner(session, parsed, view, context, privileges).plan(parsed.statement()),
+            PlanGuards guards = new PlanGuards(view, context);
+            return PlannedStatement.of(
+                    new StatementPlanner(session, parsed, view, context, privileges, guards).plan(parsed.statement()),
                     context.parameterTargets(),
                     view,
                     context.snapshotSources(),
-                    privileges.result());
+                    privileges.result(),
+                    guards.toList(),
+                    variants);
         } catch (StackOverflowError e) {
             // The nesting limits assume a thread stack of the default size. Planning changes no shared state.
             throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "statement is too complex")
                     .withDetail("The stack depth limit was exceeded.");
         }
-        // A plan for a catalog with uncommitted changes is of no use to other sessions.
-        if (shared && view.catalog() == database.confirmed().catalog()) {
-            parsed.setPlan(planned);
-        }
-        return planned;
     }
 
     /** Returns the number of open sessions. */

@@ -211,6 +211,7 @@ final class StatementExecutor {
         PlannedStatement planned = prepared.planned();
         return planned.plan() instanceof QueryPlan plan
                 && plan.isPointLookup()
+                && planned.guards().isEmpty()
                 && !engine.database().isReplicated()
                 && planned.isValidFor(transaction.view());
     }

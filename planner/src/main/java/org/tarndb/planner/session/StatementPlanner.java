@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -41,20 +42,21 @@ record StatementPlanner(
         ParsedStatement parsed,
         ReadView view,
         StatementContext context,
-        PrivilegeCollector privileges) {
+        PrivilegeCollector privileges,
+        PlanGuards guards) {
     StatementPlan plan(Statement statement) {
         return StatementTable.plan(statement, this);
     }
 
     private QueryPlanner queries() {
-        return session.engine().planners().create(parsed.path(), view, parsed.parameterTypes(), context, privileges);
+        return session.engine().planners().create(parsed.path(), view, parsed.parameterTypes(), context, privileges, guards);
     }
 
     /** Returns a source of query planners for the catalog that is current when the statement runs. */
     BiFunction<ReadView, StatementContext, QueryPlanner> queriesAtExecution() {
         QueryPlanners planners = session.engine().planners();
         SearchPath path = parsed.path();
-        return (current, running) -> planners.create(path, current, List.of(), running, new PrivilegeCollector());
+        return (current, running) -> planners.create(path, current, List.of(), running, new PrivilegeCollector(), new PlanGuards(current, running));
     }
 
     StatementPlan query(Query node) {
@@ -91,7 +93,7 @@ record StatementPlanner(
         return new CreateTableAsPlan(node, source, (scope, running) -> {
             PrivilegeCollector needed = new PrivilegeCollector();
             StatementPlan plan =
-                    QueryPlanners.planQuery(node.query(), planners.create(path, scope.view(), types, running, needed));
+                    QueryPlanners.planQuery(node.query(), planners.create(path, scope.view(), types, running, needed, new PlanGuards(scope.view(), running)));
             needed.result().check(running.session().services().authorizer());
             Collection<SchemaObject> sources =
                     needed.result().relationsIn(scope.view().catalog());

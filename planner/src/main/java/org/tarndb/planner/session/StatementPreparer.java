@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.prepare.PlanVariants;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -75,7 +76,9 @@ final class StatementPreparer {
                             Map.of(),
                             transaction.view(),
                             List.of(),
-                            RequiredPrivileges.NONE));
+                            RequiredPrivileges.NONE,
+List.of(),
+new PlanVariants()));
         }
     }
 
@@ -138,6 +141,30 @@ final class StatementPreparer {
         }
     }
 
+    /** Returns the variant of a valid plan that suits some values, outside an execution. */
+    PlannedStatement forValues(
+            ParsedStatement parsed, PlannedStatement planned, Parameters values, Cancellation cancellation) {
+        StatementContext context = session.executor().newContext(values, cancellation);
+        try (Pin pin = engine.database().stores().pin()) {
+            ReadView view = transaction.view();
+            return planned.isValidFor(view) ? forValues(parsed, planned, view, context) : planned;
+        } finally {
+            context.close();
+        }
+    }
+
+    private PlannedStatement forValues(
+            ParsedStatement parsed, PlannedStatement planned, ReadView view, StatementContext context) {
+        return planned.guards().isEmpty()
+                ? planned
+                : planned.variants()
+                        .choose(
+                                planned,
+                                view,
+                                context,
+                                () -> engine.planVariant(session, parsed, view, context, planned.variants()));
+    }
+
     /** Returns a plan that is valid for the view and that the user may run, replanning if necessary. */
     StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
         PlannedStatement planned = prepared.planned();
@@ -146,6 +173,8 @@ final class StatementPreparer {
             planned = engine.plan(session, parsed, view, context);
             prepared.setPlanned(parsed, planned);
         }
+        planned = forValues(prepared.parsed(), planned, view, context);
+        prepared.setVariant(planned);
         session.identity().authorize(prepared.parsed().statement(), view);
         session.identity().authorize(planned.privileges());
         context.setTables(planned::usesTable);

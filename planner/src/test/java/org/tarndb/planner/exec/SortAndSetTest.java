@@ -113,7 +113,7 @@ class SortAndSetTest {
             int fetch = random.nextInt(30);
             int from = Math.min(offset, expected.size());
             int to = Math.min(from + fetch, expected.size());
-            Plan top = TopN.of(input, keys, number(offset), number(fetch), false, 1);
+            Plan top = TopN.of(input, keys, 0, number(offset), number(fetch), false, 1);
             assertEquals(expected.subList(from, to), PlanRunner.run(top), "seed " + seed);
             Plan limit = Limit.of(new Sort(input, keys), number(offset), number(fetch), 1);
             assertEquals(expected.subList(from, to), PlanRunner.run(limit), "seed " + seed);
@@ -125,7 +125,7 @@ class SortAndSetTest {
                     && comparator(input, keys).compare(expected.get(to - 1), expected.get(end)) == 0) {
                 end++;
             }
-            Plan ties = TopN.of(input, keys, number(offset), number(fetch), true, 1);
+            Plan ties = TopN.of(input, keys, 0, number(offset), number(fetch), true, 1);
             assertEquals(expected.subList(from, end), PlanRunner.run(ties), "seed " + seed);
         }
     }

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
+import org.tarndb.txn.view.ReadView;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +54,10 @@ class KeyEstimateTest {
         IndexDef def = db.database().confirmed().catalog().index(new ObjectName("public", index));
         assertNotNull(table);
         assertNotNull(def);
-        return new KeyRangeEstimator(new TableStatistics(client.session().view(), List.of(), TableTerms::ofColumns))
-                .rows(table, def, List.of(bounds));
+        ReadView view = client.session().view();
+        return new KeyRangeEstimator(
+                        new TableStatistics(view, List.of(), TableTerms::ofColumns, PlanGuards.withoutValues(view)))
+                .rows(new KeyAccess(table, def, List.of(bounds), List.of(), List.of(), List.of(), List.of()));
     }
 
     private void assertCounted(long expected, Sargable bounds) {

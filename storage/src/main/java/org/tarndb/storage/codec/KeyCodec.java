@@ -131,6 +131,15 @@ public final class KeyCodec {
         return end(bytes, 0);
     }
 
+    /** Returns the first {@code count} parts of the key at the start of the array. */
+    public byte[] prefix(byte[] bytes, int count) {
+        int offset = 0;
+        for (int i = 0; i < count; i++) {
+            offset = skip(parts[i], bytes, offset);
+        }
+        return Arrays.copyOf(bytes, offset);
+    }
+
     /** Returns the end offset, exclusive, of the key at {@code start}. */
     public int end(byte[] bytes, int start) {
         int offset = start;

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
@@ -16,9 +17,15 @@ import org.tarndb.txn.view.ReadView;
  * @param view the read snapshot that supplies row counts
  * @param versions the resolver for AS OF clauses and table snapshots
  * @param access the access paths that the optimizer may use
+ * @param guards the values of the execution that the plan is for
  */
 public record PlanContext(
-        ReadView view, VersionResolver versions, Supplier<InformationSchema> systemViews, AccessPaths access) {
+        ReadView view, VersionResolver versions, Supplier<InformationSchema> systemViews, AccessPaths access, PlanGuards guards) {
+    /** Returns the context for a plan that runs before any guard has been checked. */
+    PlanContext withoutValues() {
+        return new PlanContext(view, versions, systemViews, access, PlanGuards.withoutValues(view));
+    }
+
     /** Returns a system view, or null. Names in other schemas do not cause the views to be created. */
     @Nullable
     VirtualTable findSystemView(ObjectName name) {

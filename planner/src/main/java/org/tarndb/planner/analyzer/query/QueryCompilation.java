@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -209,7 +210,7 @@ public final class QueryCompilation implements QueryPlanner {
         }
         int firstUse = context.parameters().uses().size();
         Values row = new Values(List.of(new RowConstructor(List.of(value), value.position())), value.position());
-        Plan plan = new QueryCompilation(context, sources).plan(row, List.of()).plan();
+        Plan plan = new QueryCompilation(context, sources.withoutValues()).plan(row, List.of()).plan();
         List<Integer> uses = context.parameters().uses();
         String text =
                 (kind == PointInTime.Kind.CSN ? "AS OF CSN " : "FOR SYSTEM_TIME AS OF ") + SqlPrinter.print(value);
@@ -237,8 +238,9 @@ public final class QueryCompilation implements QueryPlanner {
         TableStatistics statistics = new TableStatistics(
                 sources.view(),
                 asOfViews,
-                table -> IndexTerms.of(table, sources.view().catalog()));
-        RelNode rel = LogicalRules.apply(inline(query), cancellation);
+                table -> IndexTerms.of(table, sources.view().catalog()),
+                sources.guards());
+        RelNode rel = LogicalRules.apply(new ConstantConditions(sources.guards()).apply(inline(query)), cancellation);
         RelNode factored = JoinDisjunctions.apply(rel);
         rel = factored == rel ? rel : LogicalRules.apply(factored, cancellation);
         rel = new JoinOrder(new RowEstimator(statistics), cancellation).apply(rel);

@@ -191,7 +191,7 @@ final class ResultClauses {
                 input,
                 Rels.types(input),
                 offset == null ? List.of(fetch) : List.of(offset, fetch),
-                plan -> TopN.of(plan, tieKeys, offset, fetch, true, plan.estimatedRows()));
+                plan -> TopN.of(plan, tieKeys, 0, offset, fetch, true, plan.estimatedRows()));
     }
 
     private @Nullable Expr rowCount(@Nullable Expression node, String clause) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.simple;
 
+import org.tarndb.planner.exec.scan.ScanOrder;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -201,9 +202,9 @@ public final class SimpleSelectPlanner {
                 .toList();
         return access.plan(
                 columns,
-                false,
+                ScanOrder.FORWARD,
                 filter,
-                access.isUniqueLookup() ? 1 : access.bounds().isEmpty() ? FULL_SCAN_ESTIMATE : RANGE_SCAN_ESTIMATE);
+                access.isUniqueLookup() ? 1 : access.isBounded() ? RANGE_SCAN_ESTIMATE : FULL_SCAN_ESTIMATE);
     }
 
     /** Abandons the fast path when the binder meets a subquery or a function that is not scalar. */

@@ -1,5 +1,8 @@
 package org.tarndb.planner.exec.aggregate;
 
+import java.util.function.Supplier;
+import org.tarndb.planner.exec.sort.SortedChunks;
+import org.tarndb.planner.exec.sort.SortKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,18 +23,34 @@ import org.tarndb.storage.type.SqlType;
  * @param groupColumns the input columns to group by
  * @param groupingSets lists of indexes into {@code groupColumns}. An empty set aggregates all rows and produces one row
  *     even if the input is empty.
+ * @param presorted the order of the input, by some of the columns of a single grouping set. If it is not empty, each
+ *     group is returned as soon as it is complete, in that order.
  */
 public record Aggregate(
         Plan input,
         List<Integer> groupColumns,
         List<List<Integer>> groupingSets,
         List<AggregateCall> calls,
+        List<SortKey> presorted,
         double estimatedRows)
         implements Plan.Unary {
     public Aggregate {
         groupColumns = List.copyOf(groupColumns);
         groupingSets = groupingSets.stream().map(List::copyOf).toList();
         calls = List.copyOf(calls);
+    }
+
+    public Aggregate(
+            Plan input,
+            List<Integer> groupColumns,
+            List<List<Integer>> groupingSets,
+            List<AggregateCall> calls,
+            double estimatedRows) {
+        this(input, groupColumns, groupingSets, calls, List.of(), estimatedRows);
+    }
+
+    public Aggregate withPresorted(List<SortKey> keys) {
+        return new Aggregate(input, groupColumns, groupingSets, calls, keys, estimatedRows);
     }
 
     /** Creates a plain GROUP BY, which has a single grouping set. */
@@ -52,12 +71,18 @@ public record Aggregate(
 
     @Override
     public String describe() {
-        return "Aggregate by " + groupColumns + (groupingSets.size() == 1 ? "" : " sets " + groupingSets) + " " + calls;
+        return "Aggregate by " + groupColumns + (groupingSets.size() == 1 ? "" : " sets " + groupingSets) + " " + calls + (presorted.isEmpty() ? "" : " presorted by " + presorted);
     }
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return new AggregateOperator(this, context);
+        return presorted.isEmpty()
+                ? new AggregateOperator(this, () -> input.open(context), context)
+                : new SortedChunks(
+                        input.open(context),
+                        input.outputTypes(),
+                        presorted,
+                        chunk -> new AggregateOperator(this, () -> chunk, context));
     }
 
     /** An operator that aggregates all grouping sets in one pass over the input and then emits each set in turn. */
@@ -68,14 +93,14 @@ public record Aggregate(
         private final BatchBuilder output;
         private boolean inputConsumed;
 
-        AggregateOperator(Aggregate plan, ExecutionContext context) {
+        AggregateOperator(Aggregate plan, Supplier<Operator> input, ExecutionContext context) {
             this.context = context;
             this.output = new BatchBuilder(plan.outputTypes());
             for (List<Integer> set : plan.groupingSets()) {
                 context.cancellation().throwIfCancelled();
                 tables.add(new GroupTable(plan, set, context));
             }
-            this.input = plan.input().open(context);
+            this.input = input.get();
         }
 
         @Override

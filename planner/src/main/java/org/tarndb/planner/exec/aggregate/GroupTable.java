@@ -71,7 +71,8 @@ final class GroupTable implements AutoCloseable {
         ColumnVector[] key = batch.project(columns).columns();
         int before = keys.size();
         for (int row = 0; row < batch.size(); row++) {
-            if (overflow == null && memory.isExhausted()) {
+            // Partitions lose the order, which matters only in a chunk of one batch.
+            if (overflow == null && memory.isExhausted() && (before > 0 || plan.presorted().isEmpty())) {
                 overflow = new HashPartitions(inputTypes, context);
             }
             int position = batch.position(row);

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.planner.expr.KeyLimit;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -42,7 +43,10 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
         }
         Object value = expr.value(context);
         if (value == null) {
-            return EMPTY;
+            return expr.source() instanceof KeyLimit limit && limit.kind().isText() && limit.upper() ? OPEN : EMPTY;
+        }
+        if (part.kind() == TypeKind.DECIMAL && value instanceof Double number && !Double.isFinite(number)) {
+            return (number < 0) == isLower ? OPEN : EMPTY; // NaN sorts above all other numbers.
         }
         SqlType from = expr.source().type();
         return isLower ? lower(part, from, value, inclusive) : upper(part, from, value, inclusive);
@@ -159,6 +163,9 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
     private static Object convertInexact(SqlType part, Object value) {
         if (part.kind() == TypeKind.DECIMAL && value instanceof Long integer) {
             return BigDecimal.valueOf(integer);
+        }
+        if (part.kind() == TypeKind.DECIMAL && value instanceof Double real) {
+            return new BigDecimal(real);
         }
         return part.kind().isApproximate() ? (Object) ((Number) value).doubleValue() : value;
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.scan;
 
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,11 +21,15 @@ import org.tarndb.storage.type.TypeKind;
  * {@link #isSearchable} accepts and are converted to the key type at run time. A bound that evaluates to NULL selects
  * nothing, unless it is a point that matches NULL.
  *
- * @param points the allowed values of each leading key part; no inner list is empty
+ * <p>The key of an index entry consists of the index columns followed by the primary key columns.
+ *
+ * @param points the allowed values of each leading key part. An empty list requests a <em>skip scan</em>, which visits
+ *     each value that the part has. If there are too many, it ignores the bounds on the following parts instead.
  * @param intervals the allowed intervals of the next key part, or an empty list if it is unrestricted
  * @param excluded keys within these bounds that the scan skips
+ * @param alternatives narrower bounds whose union the scan reads instead, or an empty list
  */
-public record KeyBounds(List<List<Point>> points, List<Interval> intervals, List<KeyBounds> excluded) {
+public record KeyBounds(List<List<Point>> points, List<Interval> intervals, List<KeyBounds> excluded, List<KeyBounds> alternatives) {
     private static final KeyBounds ALL = new KeyBounds(List.of(), List.of());
 
     /** The ways in which the value of a {@link Point} selects keys. */
@@ -98,7 +103,7 @@ public record KeyBounds(List<List<Point>> points, List<Interval> intervals, List
     }
 
     public KeyBounds(List<List<Point>> points, List<Interval> intervals) {
-        this(points, intervals, List.of());
+        this(points, intervals, List.of(), List.of());
     }
 
     public static KeyBounds all() {
@@ -129,15 +134,18 @@ public record KeyBounds(List<List<Point>> points, List<Interval> intervals, List
     }
 
     public boolean isAll() {
-        return points.isEmpty() && intervals.isEmpty();
+        return points.isEmpty() && intervals.isEmpty() && alternatives.isEmpty();
     }
 
     @Override
     public String toString() {
+        if (!alternatives.isEmpty()) {
+            return alternatives.stream().map(KeyBounds::toString).collect(Collectors.joining(" or "));
+        }
         StringBuilder text = new StringBuilder();
-        for (List<Point> alternatives : points) {
+        for (List<Point> values : points) {
             text.append(text.isEmpty() ? "" : ", ");
-            text.append(alternatives.size() == 1 ? "= " + alternatives.get(0) : "in " + alternatives);
+            text.append(values.isEmpty() ? "each" : values.size() == 1 ? "= " + values.get(0) : "in " + values);
         }
         if (!intervals.isEmpty()) {
             text.append(text.isEmpty() ? "" : ", ");

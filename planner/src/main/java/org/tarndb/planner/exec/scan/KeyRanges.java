@@ -1,5 +1,11 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.TableView;
+import java.util.TreeSet;
+import java.util.Set;
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -19,41 +25,105 @@ public final class KeyRanges {
 
     private static final byte AFTER_VALUES = 2;
 
+    /** The number of prefixes at which a skip scan gives up. */
+    private static final int MAX_SKIPS = 1000;
+
     private final KeyCodec codec;
+    private final @Nullable TableView view;
+    private final @Nullable IndexDef index;
     private final EvaluationContext context;
 
-    private KeyRanges(KeyCodec codec, EvaluationContext context) {
+    private KeyRanges(KeyCodec codec, @Nullable TableView view, @Nullable IndexDef index, EvaluationContext context) {
         this.codec = codec;
+        this.view = view;
+        this.index = index;
         this.context = context;
+    }
+
+    /** Creates a converter for an index, or for the primary key if {@code index} is null. */
+    public KeyRanges(TableView view, @Nullable IndexDef index, EvaluationContext context) {
+        this(index == null ? view.table().keyCodec() : view.table().indexCodec(index), view, index, context);
     }
 
     /** Converts bounds that contain only literals. Used during planning, when no execution context exists. */
     public static List<KeyRange> ofLiterals(KeyBounds bounds, KeyCodec codec) {
-        return of(bounds, codec, ConstantContext.INSTANCE);
+        return new KeyRanges(codec, null, null, ConstantContext.INSTANCE).of(bounds);
     }
 
-    static List<KeyRange> of(KeyBounds bounds, KeyCodec codec, EvaluationContext context) {
+    /** Evaluates bounds. A skip scan also reads the first key of each prefix. */
+    public List<KeyRange> of(KeyBounds bounds) {
         if (bounds.isAll()) {
             return List.of(KeyRange.all());
         }
-        KeyRanges ranges = new KeyRanges(codec, context);
-        List<byte[]> prefixes = ranges.prefixes(bounds);
         List<KeyRange> result = new ArrayList<>();
+        if (!bounds.alternatives().isEmpty()) {
+            bounds.alternatives().forEach(alternative -> result.addAll(of(alternative)));
+            return merge(result);
+        }
+        List<byte[]> prefixes = List.of(new byte[0]);
+        for (int part = 0; part < bounds.points().size(); part++) {
+            List<byte[]> extended = extend(prefixes, part, bounds.points().get(part));
+            if (extended == null) {
+                prefixes.forEach(prefix -> result.add(KeyRange.prefix(prefix)));
+                return merge(result);
+            }
+            prefixes = extended;
+        }
         if (bounds.intervals().isEmpty()) {
             prefixes.forEach(prefix -> result.add(KeyRange.prefix(prefix)));
-        } else {
-            KeyPart part = codec.part(bounds.points().size());
-            for (KeyBounds.Interval interval : bounds.intervals()) {
-                ranges.addInterval(prefixes, part, interval, result);
-            }
+        }
+        for (KeyBounds.Interval interval : bounds.intervals()) {
+            addInterval(prefixes, part(bounds.points().size()), interval, result);
         }
         List<KeyRange> remaining = merge(result);
         for (KeyBounds excluded : bounds.excluded()) {
-            for (KeyRange hole : of(excluded, codec, context)) {
+            for (KeyRange hole : of(excluded)) {
                 remaining = subtract(remaining, hole);
             }
         }
         return remaining;
+    }
+
+    /** Divides the ranges of some bounds into sections, each of which is already in the requested order. */
+    List<MergedCursor.Section> sections(KeyBounds bounds, ScanOrder order) {
+        List<byte[]> prefixes = List.of(new byte[0]);
+        for (int part = 0; part < order.ignoredParts(); part++) {
+            prefixes = Objects.requireNonNull(extend(prefixes, part, bounds.points().get(part)));
+        }
+        List<KeyRange> ranges = of(bounds);
+        List<MergedCursor.Section> sections = new ArrayList<>();
+        int first = 0;
+        for (byte[] prefix : sorted(prefixes)) {
+            for (byte marker = 0; marker <= (order.movesNulls() ? AFTER_VALUES : 0); marker++) {
+                KeyRange whole = KeyRange.prefix(order.movesNulls() ? append(prefix, marker) : prefix);
+                while (first < ranges.size() && !precedes(whole.from(), ranges.get(first).to())) {
+                    first++;
+                }
+                List<KeyRange> inside = new ArrayList<>();
+                for (int i = first; i < ranges.size(); i++) {
+                    KeyRange range = ranges.get(i);
+                    byte[] from = range.from() == null || precedes(range.from(), whole.from()) ? whole.from() : range.from();
+                    if (!precedes(from, whole.to())) {
+                        break;
+                    }
+                    inside.add(new KeyRange(from, true, precedes(range.to(), whole.to()) ? range.to() : whole.to(), false));
+                }
+                sections.add(new MergedCursor.Section(prefix.length, order.descending() ? reversed(inside) : inside));
+            }
+        }
+        return sections;
+    }
+
+    private static Set<byte[]> sorted(List<byte[]> prefixes) {
+        Set<byte[]> distinct = new TreeSet<>(Arrays::compareUnsigned);
+        distinct.addAll(prefixes);
+        return distinct;
+    }
+
+    private KeyPart part(int number) {
+        return number < codec.parts()
+                ? codec.part(number)
+                : Objects.requireNonNull(view).table().keyCodec().part(number - codec.parts());
     }
 
     private static List<KeyRange> subtract(List<KeyRange> ranges, KeyRange hole) {
@@ -78,25 +148,36 @@ public final class KeyRanges {
         return a != null && (b == null || Arrays.compareUnsigned(a, b) < 0);
     }
 
-    /** Returns an encoded key prefix for every combination of the point values. */
-    private List<byte[]> prefixes(KeyBounds bounds) {
-        List<byte[]> prefixes = List.of(new byte[0]);
-        KeyWriter writer = new KeyWriter();
-        for (int i = 0; i < bounds.points().size(); i++) {
-            KeyPart part = codec.part(i);
-            List<byte[]> extended = new ArrayList<>();
-            for (KeyBounds.Point point : bounds.points().get(i)) {
-                for (Object value : point.keys(part.type(), context)) {
-                    if (value != null || part.nullable()) {
-                        writer.reset();
-                        writer.putValue(part, value);
-                        prefixes.forEach(prefix -> extended.add(concat(prefix, writer.toBytes())));
-                    }
+    /** Appends each value of a key part to each prefix. Returns null if a skip scan finds too many values. */
+    private @Nullable List<byte[]> extend(List<byte[]> prefixes, int number, List<KeyBounds.Point> points) {
+        KeyPart part = part(number);
+        List<byte[]> extended = new ArrayList<>();
+        for (KeyBounds.Point point : points) {
+            for (Object value : point.keys(part.type(), context)) {
+                if (value != null || part.nullable()) {
+                    byte[] encoded = encode(part, value);
+                    prefixes.forEach(prefix -> extended.add(concat(prefix, encoded)));
                 }
             }
-            prefixes = extended;
         }
-        return prefixes;
+        for (int i = 0; points.isEmpty() && i < prefixes.size(); i++) {
+            byte[] end = KeyRange.successorOfPrefix(prefixes.get(i));
+            for (byte[] from = prefixes.get(i); precedes(from, end); ) {
+                KeyRange rest = new KeyRange(from, true, end, false);
+                TableView table = Objects.requireNonNull(view);
+                RowCursor cursor = index == null ? table.scan(rest, false) : table.scanEntries(index, rest, false);
+                if (!cursor.next()) {
+                    break;
+                }
+                if (extended.size() == MAX_SKIPS) {
+                    return null;
+                }
+                byte[] found = codec.prefix(cursor.key(), number + 1);
+                extended.add(found);
+                from = KeyRange.successorOfPrefix(found);
+            }
+        }
+        return extended;
     }
 
     private void addInterval(
@@ -133,7 +214,7 @@ public final class KeyRanges {
         return bound.inclusive() ? KeyRange.successorOfPrefix(key) : key;
     }
 
-    private static byte[] encode(KeyPart part, Object value) {
+    private static byte[] encode(KeyPart part, @Nullable Object value) {
         KeyWriter writer = new KeyWriter();
         writer.putValue(part, value);
         return writer.toBytes();

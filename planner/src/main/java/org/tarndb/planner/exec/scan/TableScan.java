@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.storage.catalog.IndexEntries;
+import java.util.Objects;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,7 @@ public record TableScan(
         boolean indexOnly,
         List<Integer> columns,
         KeyBounds bounds,
-        boolean descending,
+        ScanOrder order,
         @Nullable CompiledExpr filter,
         double estimatedRows)
         implements Plan {
@@ -53,7 +55,7 @@ public record TableScan(
                     + expressions(index) + (predicate == null ? "" : " of rows with " + predicate);
         }
         return source + " (" + TableColumns.names(table, columns) + ")"
-                + (bounds.isAll() ? "" : " key " + bounds) + (descending ? " descending" : "")
+                + (bounds.isAll() ? "" : " key " + bounds) + order
                 + (filter == null ? "" : " where " + filter);
     }
 
@@ -73,20 +75,48 @@ public record TableScan(
     @Override
     public Operator createOperator(ExecutionContext context) {
         TableView view = context.table(table);
-        List<KeyRange> ranges =
-                KeyRanges.of(bounds, index == null ? table.keyCodec() : table.indexCodec(index), context);
+        KeyRanges keys = new KeyRanges(view, index, context);
+        List<KeyRange> ranges = order.merges() ? List.of(KeyRange.all()) : keys.of(bounds);
         return new ScanOperator(
                 context,
-                descending ? KeyRanges.reversed(ranges) : ranges,
-                range -> open(view, range),
+                order.descending() ? KeyRanges.reversed(ranges) : ranges,
+                range -> order.merges() ? merge(view, keys) : open(view, range, indexOnly),
                 index != null && indexOnly ? new EntryDecoder(table, index, columns) : new RowDecoder(table, columns),
                 filter);
     }
 
-    private RowCursor open(TableView view, KeyRange range) {
+    private RowCursor open(TableView view, KeyRange range, boolean entriesOnly) {
         if (index == null) {
-            return view.scan(range, descending);
+            return view.scan(range, order.descending());
         }
-        return indexOnly ? view.scanEntries(index, range, descending) : view.scan(index, range, descending);
+        return entriesOnly
+                ? view.scanEntries(index, range, order.descending())
+                : view.scan(index, range, order.descending());
+    }
+
+    /** Merges the sections of the bounds. Only the entries that are returned need their rows. */
+    private RowCursor merge(TableView view, KeyRanges keys) {
+        RowCursor merged = new MergedCursor(
+                keys.sections(bounds, order), range -> open(view, range, true), order.descending(), order.movesNulls());
+        if (index == null || indexOnly) {
+            return merged;
+        }
+        IndexEntries entries = table.entries(index);
+        return new RowCursor() {
+            @Override
+            public boolean next() {
+                return merged.next();
+            }
+
+            @Override
+            public byte[] key() {
+                return entries.rowKey(merged.key());
+            }
+
+            @Override
+            public byte[] row() {
+                return Objects.requireNonNull(view.get(key()), "index entry without a row");
+            }
+        };
     }
 }

@@ -4,20 +4,43 @@ import java.util.List;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.storage.type.SqlType;
 
-/** A stable sort. */
-public record Sort(Plan input, List<SortKey> keys) implements Plan.Unary {
+/**
+ * A stable sort.
+ *
+ * @param presorted the number of leading keys by which the input is already sorted. If there are any, the sort is
+ *     incremental: it reads only a little more than its consumer does.
+ */
+public record Sort(Plan input, List<SortKey> keys, int presorted) implements Plan.Unary {
     public Sort {
         keys = List.copyOf(keys);
     }
 
+    public Sort(Plan input, List<SortKey> keys) {
+        this(input, keys, 0);
+    }
+
     @Override
     public String describe() {
-        return "Sort " + keys;
+        return "Sort " + keys + describe(presorted);
+    }
+
+    static String describe(int presorted) {
+        return presorted == 0 ? "" : " presorted by " + presorted;
     }
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return new ExternalSort(outputTypes(), keys, context).sort(input.open(context));
+        return open(input, keys, presorted, Long.MAX_VALUE, context);
+    }
+
+    /** Opens a sort that may omit any row after the first {@code limit}. */
+    static Operator open(Plan input, List<SortKey> keys, int presorted, long limit, ExecutionContext context) {
+        List<SqlType> types = input.outputTypes();
+        ExternalSort sort = new ExternalSort(types, keys, limit, context);
+        return presorted == 0
+                ? sort.sort(input.open(context))
+                : new SortedChunks(input.open(context), types, keys.subList(0, presorted), sort::sort);
     }
 }

@@ -15,6 +15,7 @@ import org.tarndb.storage.type.SqlType;
 /**
  * A node that combines ORDER BY and LIMIT, discarding rows as soon as they cannot be in the result.
  *
+ * @param presorted see {@link Sort}
  * @param offset see {@link Limit}
  * @param fetch see {@link Limit}
  * @param withTies whether to also return rows that tie with the last row
@@ -22,6 +23,7 @@ import org.tarndb.storage.type.SqlType;
 public record TopN(
         Plan input,
         List<SortKey> keys,
+        int presorted,
         @Nullable CompiledExpr offset,
         CompiledExpr fetch,
         boolean withTies,
@@ -33,10 +35,11 @@ public record TopN(
     }
 
     public static TopN of(
-            Plan input, List<SortKey> keys, @Nullable Expr offset, Expr fetch, boolean withTies, double estimatedRows) {
+            Plan input, List<SortKey> keys, int presorted, @Nullable Expr offset, Expr fetch, boolean withTies, double estimatedRows) {
         return new TopN(
                 input,
                 keys,
+                presorted,
                 ExprCompiler.compileOptional(offset),
                 ExprCompiler.compile(fetch),
                 withTies,
@@ -46,7 +49,7 @@ public record TopN(
     @Override
     public String describe() {
         return "TopN " + fetch + (offset == null ? "" : " offset " + offset) + (withTies ? " with ties" : "") + " by "
-                + keys;
+                + keys + Sort.describe(presorted);
     }
 
     @Override
@@ -54,7 +57,7 @@ public record TopN(
         long skipped = Limit.evaluateOffset(offset, context);
         long fetched = Limit.evaluateFetch(fetch, context);
         long needed = withTies ? Long.MAX_VALUE : Limit.saturatedAdd(skipped, fetched);
-        Operator sorted = new ExternalSort(outputTypes(), keys, needed, context).sort(input.open(context));
+        Operator sorted = Sort.open(input, keys, presorted, needed, context);
         return withTies
                 ? new TiesOperator(sorted, outputTypes(), keys, skipped, fetched)
                 : new Limit.LimitOperator(sorted, skipped, fetched);

@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.predicate;
 
+import org.tarndb.planner.exec.scan.ScanOrder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Filter;
@@ -18,23 +19,59 @@ import org.tarndb.storage.catalog.TableDef;
  * @param index the index, or null for the primary key
  * @param bounds a bound for each of the leading key parts; only the last may have intervals
  * @param excluded parts of the bounded range in which no row satisfies the conditions
+ * @param alternatives a narrower search for each operand of an OR, or an empty list
  * @param residual the conditions that must still be checked for each row
+ * @param unused the residual conditions that do not narrow the search at all
  */
 public record KeyAccess(
         TableDef table,
         @Nullable IndexDef index,
         List<Sargable> bounds,
         List<List<Sargable>> excluded,
-        List<Expr> residual) {
+        List<KeyAccess> alternatives,
+        List<Expr> residual,
+        List<Expr> unused) {
     /** Returns whether the bounds fix a whole unique key, so that at most one row matches. */
     public boolean isUniqueLookup() {
-        boolean complete = index == null
-                ? table.hasPrimaryKey() && bounds.size() == table.primaryKey().size()
-                : index.unique() && bounds.size() == index.columns().size();
-        return complete
-                && bounds.stream()
-                        .allMatch(bound ->
-                                bound.isPoint() && bound.points().get(0).match() == KeyBounds.Match.EQUAL);
+        return listsUniqueKeys() && bounds.stream().allMatch(Sargable::isPoint);
+    }
+
+    /** Returns whether at most one row matches each combination of the values in the bounds. */
+    public boolean listsUniqueKeys() {
+        int declared = index == null ? 0 : index.columns().size();
+        int parts = listedParts();
+        return (table.hasPrimaryKey() && parts == declared + table.primaryKey().size())
+                || (index != null
+                        && index.unique()
+                        && parts >= declared
+                        && bounds.stream()
+                                .flatMap(bound -> bound.points().stream())
+                                .allMatch(point -> point.match() != KeyBounds.Match.NOT_DISTINCT));
+    }
+
+    /** Returns the number of leading key parts for which the bounds list the values. */
+    public int listedParts() {
+        return (int) bounds.stream().takeWhile(bound -> !bound.points().isEmpty()).count();
+    }
+
+    /** Returns whether the search reads only a part of the keys. */
+    public boolean isBounded() {
+        return !bounds.isEmpty() || !alternatives.isEmpty();
+    }
+
+    /** Returns the same search without some conditions, which hold for every entry of a partial index. */
+    public KeyAccess without(List<Expr> implied) {
+        return new KeyAccess(
+                table, index, bounds, excluded, alternatives, except(residual, implied), except(unused, implied));
+    }
+
+    /** Returns a value that is equal for searches that read the same keys. */
+    public KeyAccess withoutConditions() {
+        return new KeyAccess(table, index, bounds, excluded, alternatives, List.of(), List.of());
+    }
+
+    private static List<Expr> except(List<Expr> conditions, List<Expr> removed) {
+        return conditions.stream().filter(expr -> !removed.contains(expr)).toList();
     }
 
     public KeyBounds keyBounds() {
@@ -42,27 +79,28 @@ public record KeyAccess(
         return new KeyBounds(
                 included.points(),
                 included.intervals(),
-                excluded.stream().map(Sargable::keyBounds).toList());
+                excluded.stream().map(Sargable::keyBounds).toList(),
+                alternatives.stream().map(KeyAccess::keyBounds).toList());
     }
 
     /** Creates a scan, which reads either table rows or only the entries of the index. */
     public Plan scan(
-            boolean indexOnly, List<Integer> columns, boolean descending, @Nullable Expr filter, double estimatedRows) {
+            boolean indexOnly, List<Integer> columns, ScanOrder order, @Nullable Expr filter, double estimatedRows) {
         return new TableScan(
                 table,
                 index,
                 indexOnly,
                 columns,
                 keyBounds(),
-                descending,
+                order,
                 ExprCompiler.compileOptional(filter),
                 estimatedRows);
     }
 
     /** Creates a plan that reads table rows. {@code filter} refers to the output {@code columns}. */
-    public Plan plan(List<Integer> columns, boolean descending, @Nullable Expr filter, double estimatedRows) {
+    public Plan plan(List<Integer> columns, ScanOrder order, @Nullable Expr filter, double estimatedRows) {
         if (index != null || !isUniqueLookup()) {
-            return scan(false, columns, descending, filter, estimatedRows);
+            return scan(false, columns, order, filter, estimatedRows);
         }
         Plan lookup = KeyLookup.of(
                 table,

@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.predicate;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +20,8 @@ import org.tarndb.planner.expr.Literal;
  * @param exact true if this is equivalent to the original condition; false if it may select additional rows
  */
 public record Sargable(int term, List<Point> points, List<Interval> intervals, boolean exact) {
-    private static final int ESTIMATED_ARRAY_LENGTH = 10;
+    /** The assumed length of an array whose value is unknown. */
+    public static final int ESTIMATED_ARRAY_LENGTH = 10;
 
     /** An allowed value, or an array of allowed values. */
     public record Point(Expr value, Match match) {}
@@ -36,18 +38,31 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         intervals = List.copyOf(intervals);
     }
 
+    /** Returns the bound for the key part that a skip scan passes over. */
+    static Sargable unrestricted(int term) {
+        return new Sargable(term, List.of(), List.of(), false);
+    }
+
+    public boolean isUnrestricted() {
+        return points.isEmpty() && intervals.isEmpty();
+    }
+
+    /** Returns all values and interval ends. */
+    public Stream<Expr> values() {
+        return Stream.concat(
+                points.stream().map(Point::value),
+                intervals.stream()
+                        .flatMap(interval -> Stream.concat(
+                                Stream.ofNullable(interval.lower), Stream.ofNullable(interval.upper))));
+    }
+
     public boolean isPoint() {
         return intervals.isEmpty() && estimatedPoints() == 1;
     }
 
     /** Returns whether all values and interval ends are literals. */
     public boolean isLiteral() {
-        return points.stream().allMatch(point -> point.value() instanceof Literal)
-                && intervals.stream().allMatch(interval -> isLiteral(interval.lower()) && isLiteral(interval.upper()));
-    }
-
-    private static boolean isLiteral(@Nullable Expr bound) {
-        return bound == null || bound instanceof Literal;
+        return values().allMatch(Literal.class::isInstance);
     }
 
     /** Compiles scan bounds from one condition per leading key part. Only the last may have intervals. */

@@ -1,5 +1,10 @@
 package org.tarndb.planner.optimizer.predicate;
 
+import java.util.function.Function;
+import org.tarndb.planner.function.ConstantContext;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.expr.KeyLimit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +36,27 @@ final class SargableMatcher {
         this.terms = terms;
     }
 
-    /** The term that a condition restricts, and its type. */
-    private record Target(int term, SqlType type) {}
+    /**
+     * The term that a condition restricts.
+     *
+     * @param compared the type in the condition, which may be wider than the term's own {@code type}
+     */
+    private record Target(int term, SqlType type, SqlType compared) {
+        /** Returns whether a search for a value of some type is equivalent to the comparison. */
+        boolean accepts(SqlType value) {
+            return KeyBounds.isSearchable(type, value) && KeyBounds.isSearchable(compared, value);
+        }
+    }
 
     private @Nullable Target target(Expr node) {
         int term = terms.term(node);
-        return term == TableTerms.NONE ? null : new Target(term, terms.type(term));
+        if (term == TableTerms.NONE
+                && node instanceof CastExpr cast
+                && Casts.isIdentity(cast.operand().type(), cast.type())) {
+            Target operand = target(cast.operand());
+            return operand == null ? null : new Target(operand.term, operand.type, cast.type());
+        }
+        return term == TableTerms.NONE ? null : new Target(term, terms.type(term), node.type());
     }
 
     @Nullable
@@ -49,7 +69,7 @@ final class SargableMatcher {
         } else if (condition instanceof AnyElement any && any.isEquality()) {
             sargable = anyElement(any);
         } else if (condition instanceof Logical or && or.kind() == Logical.Kind.OR) {
-            sargable = anyOf(or);
+            sargable = union(or.operands(), this::ofConjunction);
         }
         return sargable != null ? sargable : booleanTerm(condition, Literal.TRUE);
     }
@@ -58,12 +78,30 @@ final class SargableMatcher {
         return switch (operator) {
             case EQUAL, IS_NOT_DISTINCT_FROM, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL ->
                 matchComparison(operator, call);
-            case NOT, IS_FALSE -> booleanTerm(call.arguments().get(0), Literal.FALSE);
+            case NOT -> not(call.arguments().get(0));
+            case IS_FALSE -> booleanTerm(call.arguments().get(0), Literal.FALSE);
+            case IS_NOT_TRUE -> orNull(booleanTerm(call.arguments().get(0), Literal.FALSE));
+            case IS_NOT_FALSE -> orNull(booleanTerm(call.arguments().get(0), Literal.TRUE));
             case IS_TRUE -> booleanTerm(call.arguments().get(0), Literal.TRUE);
             case IS_NULL -> isNull(call);
             case IS_NOT_NULL -> isNotNull(call);
             default -> null;
         };
+    }
+
+    private @Nullable Sargable not(Expr operand) {
+        Sargable term = booleanTerm(operand, Literal.FALSE);
+        Expr opposite = Exprs.not(operand);
+        return term != null || (opposite instanceof Call call && call.function() == Intrinsic.NOT)
+                ? term
+                : match(opposite);
+    }
+
+    private static @Nullable Sargable orNull(@Nullable Sargable value) {
+        Point isNull = new Point(Literal.ofNull(SqlType.BOOLEAN), Match.NOT_DISTINCT);
+        return value == null
+                ? null
+                : new Sargable(value.term(), List.of(value.points().get(0), isNull), List.of(), true);
     }
 
     private static Sargable point(Target target, Expr value, Match match) {
@@ -117,7 +155,7 @@ final class SargableMatcher {
     private @Nullable Sargable comparison(Intrinsic kind, Target target, Expr value) {
         Expr bound = bound(target, value);
         if (bound == null) {
-            return null;
+            return isConstant(value) ? approximate(kind, target, value) : null;
         }
         return switch (kind) {
             case EQUAL -> point(target, bound, Match.EQUAL);
@@ -132,7 +170,52 @@ final class SargableMatcher {
 
     /** Converts a value to a key bound. Returns null if it varies by row or has an incompatible type. */
     private static @Nullable Expr bound(Target target, Expr value) {
-        return isConstant(value) && KeyBounds.isSearchable(target.type, value.type()) ? value : null;
+        if (!isConstant(value)) {
+            return null;
+        }
+        TypeKind key = target.compared.kind();
+        TypeKind from = value.type().kind();
+        if (key == TypeKind.TIMESTAMP_WITH_TIME_ZONE && (from == TypeKind.DATE || from == TypeKind.TIMESTAMP)) {
+            return new CastExpr(value, SqlType.TIMESTAMP_TZ);
+        }
+        if (key == TypeKind.TEXT && from == TypeKind.CHAR) {
+            return new CastExpr(value, SqlType.TEXT);
+        }
+        return target.accepts(value.type()) ? value : null;
+    }
+
+    /** Matches a comparison that converts the term to the value's type, with a range that may hold other keys too. */
+    private static @Nullable Sargable approximate(Intrinsic kind, Target target, Expr value) {
+        TypeKind key = target.compared.kind();
+        TypeKind from = value.type().kind();
+        if (kind == Intrinsic.EQUAL && key == TypeKind.CHAR && from == TypeKind.TEXT) {
+            Point padded = new Point(new CastExpr(value, SqlType.BPCHAR), Match.EQUAL);
+            return new Sargable(target.term, List.of(padded), List.of(), false);
+        }
+        if (kind == Intrinsic.EQUAL && key == TypeKind.VARCHAR && from == TypeKind.CHAR) {
+            Expr trimmed = new CastExpr(value, SqlType.TEXT); // The keys may have trailing spaces.
+            Expr above = Call.of("||", trimmed, new Literal(SqlType.TEXT, "!"));
+            return inexact(target, new Interval(trimmed, true, above, false));
+        }
+        KeyLimit.Kind conversion = key.isNumeric() && from.isApproximate()
+                ? KeyLimit.Kind.FLOAT
+                : key.isDateTime() && from == TypeKind.TIMESTAMP_WITH_TIME_ZONE ? KeyLimit.Kind.LOCAL_TIME : null;
+        if (conversion == null || kind == Intrinsic.IS_NOT_DISTINCT_FROM) {
+            return null;
+        }
+        boolean less = kind == Intrinsic.LESS || kind == Intrinsic.LESS_OR_EQUAL;
+        boolean greater = !less && kind != Intrinsic.EQUAL;
+        return inexact(
+                target,
+                new Interval(
+                        less ? null : new KeyLimit(conversion, false, value),
+                        !less,
+                        greater ? null : new KeyLimit(conversion, true, value),
+                        !greater));
+    }
+
+    private static Sargable inexact(Target target, Interval interval) {
+        return new Sargable(target.term, List.of(), List.of(interval), false);
     }
 
     private static boolean isConstant(Expr value) {
@@ -143,8 +226,7 @@ final class SargableMatcher {
         Target target = target(any.operand());
         return target != null
                         && isConstant(any.array())
-                        && KeyBounds.isSearchable(
-                                target.type, any.array().type().element())
+                        && target.accepts(any.array().type().element())
                 ? point(target, any.array(), Match.ANY_ELEMENT)
                 : null;
     }
@@ -154,25 +236,17 @@ final class SargableMatcher {
         if (target == null) {
             return null;
         }
-        List<Point> points = new ArrayList<>();
-        for (Expr item : in.items()) {
-            Expr bound = bound(target, item);
-            if (bound == null) {
-                return null;
-            }
-            points.add(new Point(bound, Match.EQUAL));
-        }
-        return new Sargable(target.term, points, List.of(), true);
+        return union(in.items(), item -> comparison(Intrinsic.EQUAL, target, item));
     }
 
-    /** Matches an OR of conditions on one term. If points and intervals are mixed, the points become intervals. */
-    private @Nullable Sargable anyOf(Logical or) {
+    /** Matches alternative conditions on one term. If points and intervals are mixed, the points become intervals. */
+    private static @Nullable Sargable union(List<Expr> operands, Function<Expr, @Nullable Sargable> matcher) {
         List<Point> points = new ArrayList<>();
         List<Interval> intervals = new ArrayList<>();
         boolean exact = true;
         int term = TableTerms.NONE;
-        for (Expr operand : or.operands()) {
-            Sargable part = ofConjunction(operand);
+        for (Expr operand : operands) {
+            Sargable part = matcher.apply(operand);
             if (part == null || (term != TableTerms.NONE && part.term() != term)) {
                 return null;
             }
@@ -208,43 +282,36 @@ final class SargableMatcher {
         return result;
     }
 
-    /** Matches {@code LIKE 'abc%'} as the range of strings with that prefix. The pattern must still be checked. */
+    /** Matches LIKE or {@code starts_with} as the range of strings with a prefix. The call must still be checked. */
     private @Nullable Sargable prefix(Call call) {
-        if (!call.function().sqlName().equals("~~")) {
+        KeyLimit.Kind kind = switch (call.function().sqlName()) {
+            case "~~" -> KeyLimit.Kind.PATTERN;
+            case "^@", "starts_with" -> KeyLimit.Kind.PREFIX;
+            default -> null;
+        };
+        Target target = kind == null || call.arguments().size() != 2
+                ? null
+                : target(call.arguments().get(0));
+        if (kind == null
+                || target == null
+                || !target.accepts(SqlType.TEXT)
+                || !isConstant(call.arguments().get(1))) {
             return null;
         }
-        Expr operand = call.arguments().get(0);
-        Target target = target(
-                operand instanceof CastExpr cast
-                                && Casts.isIdentity(cast.operand().type(), cast.type())
-                        ? cast.operand()
-                        : operand);
-        if (target == null
-                || !KeyBounds.isSearchable(target.type, SqlType.TEXT)
-                || !(call.arguments().get(1) instanceof Literal pattern)
-                || !(pattern.value() instanceof String text)) {
-            return null;
+        Expr pattern = NormalForm.of(call.arguments().get(1));
+        Expr lower = new KeyLimit(kind, false, pattern);
+        Expr upper = new KeyLimit(kind, true, pattern);
+        if (pattern instanceof Literal) {
+            lower = fold(lower);
+            upper = fold(upper);
         }
-        String prefix = LikePattern.prefix(text);
-        String next = successor(prefix);
-        if (next == null) {
-            return null;
-        }
-        Interval interval =
-                new Interval(new Literal(SqlType.VARCHAR, prefix), true, new Literal(SqlType.VARCHAR, next), false);
-        return new Sargable(target.term, List.of(), List.of(interval), false);
+        return upper instanceof Literal literal && literal.value() == null
+                ? null
+                : inexact(target, new Interval(lower, true, upper, false));
     }
 
-    /** Returns an exclusive upper bound for strings with the prefix, or null if none can be formed. */
-    private static @Nullable String successor(String prefix) {
-        if (prefix.isEmpty()) {
-            return null;
-        }
-        int last = prefix.codePointBefore(prefix.length());
-        int next = last + 1 == Character.MIN_SURROGATE ? Character.MAX_SURROGATE + 1 : last + 1;
-        if (next > Character.MAX_CODE_POINT || (last >= Character.MIN_SURROGATE && last <= Character.MAX_SURROGATE)) {
-            return null;
-        }
-        return prefix.substring(0, prefix.length() - Character.charCount(last)) + Character.toString(next);
+    private static Literal fold(Expr limit) {
+        return new Literal(limit.type(), ExprCompiler.compile(limit).value(ConstantContext.INSTANCE));
     }
+
 }

@@ -1,5 +1,10 @@
 package org.tarndb.planner.optimizer.predicate;
 
+import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.IdentityHashMap;
+import java.util.Collections;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,11 +24,16 @@ public final class ScanConditions {
     /** The assumed length of an array, whose actual length is not known during planning. */
     private static final long LONG_ARRAY = 1000;
 
+    private static final int MAX_EXCLUSIONS = 8;
+
+    /** A longer OR does not narrow a search, because each operand is analyzed together with the other conditions. */
+    private static final int MAX_ALTERNATIVES = 2000;
+
     /** A conjunct over the table's fields. {@code sargable} is null if it cannot be used as a key bound. */
     private record Condition(Expr expr, @Nullable Sargable sargable) {}
 
-    /** A bound on one key part, and the conditions that it makes redundant. */
-    public record Bound(Sargable sargable, List<Expr> covered) {}
+    /** A bound on one key part, and the conditions that it comes from. */
+    private record Bound(Sargable sargable, List<Condition> sources) {}
 
     private final List<Condition> conditions;
     private final TableTerms terms;
@@ -45,36 +55,124 @@ public final class ScanConditions {
         return conditions.stream().map(Condition::expr).toList();
     }
 
+    /** Returns the terms that the conditions restrict to one value. */
+    public Set<Integer> fixedTerms() {
+        return conditions.stream()
+                .flatMap(condition -> Stream.ofNullable(condition.sargable))
+                .filter(Sargable::isPoint)
+                .map(Sargable::term)
+                .collect(Collectors.toSet());
+    }
+
     /** Returns the narrowest search of an index, or of the primary key if {@code index} is null. */
     public KeyAccess access(TableDef table, @Nullable IndexDef index) {
-        List<Integer> key = index == null
-                ? table.primaryKey()
-                : IntStream.range(0, index.columns().size())
-                        .mapToObj(part -> terms.term(index, part))
-                        .toList();
+        return access(table, index, conditions);
+    }
+
+    /** Returns a search that passes over the first key part without a bound, or null if the next part has none. */
+    public @Nullable KeyAccess skipScan(TableDef table, @Nullable IndexDef index) {
+        KeyAccess access = search(table, index, true);
+        return access.bounds().stream().anyMatch(Sargable::isUnrestricted) ? access : null;
+    }
+
+    /** Also tries to narrow the search with each OR among the candidates. */
+    private KeyAccess access(TableDef table, @Nullable IndexDef index, List<Condition> candidates) {
+        KeyAccess plain = search(table, index, false);
+        for (Condition condition : plain.isUniqueLookup() ? List.<Condition>of() : candidates) {
+            if (condition.sargable == null
+                    && condition.expr instanceof Logical or
+                    && or.kind() == Logical.Kind.OR
+                    && or.operands().size() <= MAX_ALTERNATIVES
+                    && !Exprs.isVolatile(or)) {
+                KeyAccess split = split(plain, condition, or.operands());
+                if (split != null) {
+                    return split;
+                }
+            }
+        }
+        return plain;
+    }
+
+    /**
+     * Searches one key for each operand of an OR, as for {@code a > x OR (a = x AND b > y)}. Returns null unless every
+     * operand narrows the search.
+     */
+    private @Nullable KeyAccess split(KeyAccess plain, Condition or, List<Expr> operands) {
+        List<Condition> others = conditions.stream().filter(other -> other != or).toList();
+        List<KeyAccess> alternatives = new ArrayList<>();
+        Set<Expr> residual = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<Expr> unused = Collections.newSetFromMap(new IdentityHashMap<>());
+        unused.addAll(plain.unused());
+        unused.remove(or.expr);
+        long seeks = 0;
+        for (Expr operand : operands) {
+            ScanConditions own = of(Exprs.conjuncts(operand), terms);
+            KeyAccess alternative = new ScanConditions(concat(others, own.conditions), terms)
+                    .access(plain.table(), plain.index(), own.conditions);
+            seeks += alternative.bounds().stream().mapToLong(ScanConditions::seeks).reduce(1, (a, b) -> a * b);
+            if (alternative.unused().containsAll(own.conjuncts()) || seeks > MAX_COMBINATIONS) {
+                return null;
+            }
+            alternatives.add(alternative);
+            residual.addAll(alternative.residual());
+            if (own.conjuncts().stream().anyMatch(residual::contains)) {
+                residual.add(or.expr);
+            }
+        }
+        return new KeyAccess(
+                plain.table(),
+                plain.index(),
+                plain.bounds(),
+                List.of(),
+                alternatives,
+                conjuncts().stream().filter(residual::contains).toList(),
+                conjuncts().stream().filter(unused::contains).toList());
+    }
+
+    private KeyAccess search(TableDef table, @Nullable IndexDef index, boolean maySkip) {
+        List<Integer> key = terms.entryTerms(table, index);
+        int declared = index == null ? key.size() : index.columns().size();
         List<Sargable> bounds = new ArrayList<>();
         List<List<Sargable>> excluded = new ArrayList<>();
         List<Expr> residual = new ArrayList<>(conjuncts());
+        List<Expr> unused = new ArrayList<>(residual);
+        KeyAccess access = new KeyAccess(table, index, bounds, excluded, List.of(), residual, unused);
+        boolean skips = false;
         long combinations = 1;
-        for (int term : key) {
-            Bound bound = bestBound(term);
-            if (bound == null) {
-                break;
+        for (int part = 0; part < key.size() && !access.listsUniqueKeys(); part++) {
+            Bound bound = bound(key.get(part));
+            if (bound == null && maySkip && !skips && part + 1 < declared && bound(key.get(part + 1)) != null) {
+                skips = true;
+                combinations *= LONG_ARRAY;
+                bounds.add(Sargable.unrestricted(key.get(part)));
+                continue;
             }
-            long seeks = seeks(bound.sargable);
-            if (combinations > 1 && seeks > 1 && combinations * seeks > MAX_COMBINATIONS) {
+            long seeks = bound == null ? 1 : seeks(bound.sargable);
+            if (bound == null
+                    || (combinations > 1 && seeks > 1 && combinations * seeks > MAX_COMBINATIONS)
+                    || (key.indexOf(key.get(part)) < part && !bound.sargable.isPoint())) {
                 break;
             }
             combinations *= seeks;
-            residual.removeAll(bound.covered);
-            if (!bound.sargable.intervals().isEmpty()) {
-                excludeRowPrefixes(key, bounds, excluded);
-                bounds.add(bound.sargable);
-                break;
+            for (Condition source : bound.sources) {
+                unused.remove(source.expr);
+                if (!skips && Objects.requireNonNull(source.sargable).exact()) {
+                    residual.remove(source.expr);
+                }
+            }
+            boolean isRange = !bound.sargable.intervals().isEmpty();
+            if (isRange && bounds.stream().allMatch(Sargable::isPoint)) {
+                excludeRowPrefixes(key, bounds, excluded, unused);
+            }
+            if (isRange && !skips) {
+                excludeOtherIntervals(key.get(part), bounds, excluded, unused);
             }
             bounds.add(bound.sargable);
+            if (isRange) {
+                break;
+            }
         }
-        return new KeyAccess(table, index, bounds, excluded, residual);
+        return access;
     }
 
     private static long seeks(Sargable bound) {
@@ -84,15 +182,27 @@ public final class ScanConditions {
                         .sum();
     }
 
+    /** Narrows a range with further conditions on its term, because the tighter bound is known only at execution. */
+    private void excludeOtherIntervals(
+            int term, List<Sargable> prefix, List<List<Sargable>> excluded, List<Expr> unused) {
+        for (Condition condition : conditions) {
+            Sargable other = condition.sargable;
+            Sargable outside = other == null || other.term() != term ? null : other.complement();
+            if (outside != null && excluded.size() < MAX_EXCLUSIONS && unused.remove(condition.expr)) {
+                excluded.add(concat(prefix, List.of(outside)));
+            }
+        }
+    }
+
     /**
      * Narrows a scan for a row comparison. Given {@code a > x OR b > y}, the keys with {@code a = x AND b <= y} can be
      * skipped, and likewise for the following key parts.
      */
-    private void excludeRowPrefixes(List<Integer> key, List<Sargable> prefix, List<List<Sargable>> excluded) {
+    private void excludeRowPrefixes(
+            List<Integer> key, List<Sargable> prefix, List<List<Sargable>> excluded, List<Expr> unused) {
         int part = prefix.size();
         for (Condition condition : conditions) {
             if (part + 1 < key.size()
-                    && prefix.stream().allMatch(Sargable::isPoint)
                     && condition.expr instanceof Logical or
                     && or.kind() == Logical.Kind.OR
                     && or.operands().size() == 2) {
@@ -102,19 +212,25 @@ public final class ScanConditions {
                 Bound next = rest.interval(key.get(part + 1));
                 Sargable skipped = next == null ? null : next.sargable.complement();
                 if (tie != null && skipped != null) {
-                    excluded.add(append(append(prefix, tie), skipped));
-                    rest.excludeRowPrefixes(key, append(prefix, tie), excluded);
+                    excluded.add(concat(prefix, List.of(tie, skipped)));
+                    unused.remove(condition.expr);
+                    rest.excludeRowPrefixes(key, concat(prefix, List.of(tie)), excluded, new ArrayList<>());
                 }
             }
         }
     }
 
-    private static List<Sargable> append(List<Sargable> bounds, Sargable last) {
-        return Stream.concat(bounds.stream(), Stream.of(last)).toList();
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     /** Returns the best bound on a term, or null. Fewer values are preferred to more, and values to intervals. */
-    public @Nullable Bound bestBound(int term) {
+    public @Nullable Sargable bestBound(int term) {
+        Bound best = bound(term);
+        return best == null ? null : best.sargable;
+    }
+
+    private @Nullable Bound bound(int term) {
         Bound best = null;
         for (Condition condition : conditions) {
             Sargable sargable = condition.sargable;
@@ -122,7 +238,7 @@ public final class ScanConditions {
                     && sargable.term() == term
                     && !sargable.points().isEmpty()
                     && (best == null || sargable.estimatedPoints() < best.sargable.estimatedPoints())) {
-                best = new Bound(sargable, sargable.exact() ? List.of(condition.expr) : List.of());
+                best = new Bound(sargable, List.of(condition));
             }
         }
         return best != null ? best : interval(term);
@@ -131,7 +247,7 @@ public final class ScanConditions {
     /** Combines lower and upper bounds from separate conditions into one interval. */
     private @Nullable Bound interval(int term) {
         Sargable merged = null;
-        List<Expr> covered = new ArrayList<>();
+        List<Condition> sources = new ArrayList<>();
         for (Condition condition : conditions) {
             Sargable sargable = condition.sargable;
             if (sargable == null
@@ -142,11 +258,9 @@ public final class ScanConditions {
             Sargable both = merged == null ? sargable : merged.and(sargable);
             if (both != null) {
                 merged = both;
-                if (sargable.exact()) {
-                    covered.add(condition.expr);
-                }
+                sources.add(condition);
             }
         }
-        return merged == null ? null : new Bound(merged, covered);
+        return merged == null ? null : new Bound(merged, sources);
     }
 }

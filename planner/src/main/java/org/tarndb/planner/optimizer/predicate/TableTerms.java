@@ -1,5 +1,7 @@
 package org.tarndb.planner.optimizer.predicate;
 
+import org.tarndb.storage.catalog.IndexColumn;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +125,23 @@ public final class TableTerms {
         return partTerms == null ? index.columns().get(part).ordinal() : partTerms[part];
     }
 
+    /** Returns the key columns of an index's entries, which end with the primary key. {@code index} may be null. */
+    public static List<IndexColumn> entryColumns(TableDef table, @Nullable IndexDef index) {
+        List<IndexColumn> columns = new ArrayList<>(index == null ? List.of() : index.columns());
+        table.primaryKey().forEach(ordinal -> columns.add(new IndexColumn(ordinal, false, false)));
+        return columns;
+    }
+
+    /** Returns the term number of each of the {@link #entryColumns}. */
+    public List<Integer> entryTerms(TableDef table, @Nullable IndexDef index) {
+        List<Integer> key = new ArrayList<>();
+        for (int part = 0; index != null && part < index.columns().size(); part++) {
+            key.add(term(index, part));
+        }
+        key.addAll(table.primaryKey());
+        return key;
+    }
+
     public SqlType type(int term) {
         if (term < columns.size()) {
             return columns.get(term);
@@ -139,11 +158,4 @@ public final class TableTerms {
         return existing == null && index.shape().predicate() == null ? List.of() : existing;
     }
 
-    /** Returns whether a condition equals the entire predicate of a partial index. */
-    public boolean isPredicate(IndexDef index, Expr condition) {
-        List<Expr> predicate = predicate(index);
-        return predicate != null
-                && predicate.size() == 1
-                && NormalForm.of(predicate.get(0)).equals(NormalForm.of(condition));
-    }
 }

@@ -1,19 +1,24 @@
 package org.tarndb.planner.optimizer.statistics;
 
 import java.util.List;
-import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyRanges;
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.view.TableView;
 
-/** Row estimates for key bounds. Literal bounds are counted in the B+tree, and others are estimated from samples. */
+/** Row estimates for searches. Bounds whose values are known are counted in the store, and others are sampled. */
 public final class KeyRangeEstimator {
     private static final double OPEN_RANGE = 1 / 3.0;
     private static final double CLOSED_RANGE = 1 / 9.0;
+
+    /** The number of ranges that one estimate counts. Each execution repeats that work. */
+    private static final int MAX_COUNTED = 16;
 
     private final TableStatistics statistics;
 
@@ -21,53 +26,101 @@ public final class KeyRangeEstimator {
         this.statistics = statistics;
     }
 
-    /**
-     * Estimates the number of rows within the bounds.
-     *
-     * @param index the index, or null for the primary key
-     * @param bounds one bound per leading key part; only the last may have intervals
-     */
-    public double rows(TableDef table, @Nullable IndexDef index, List<Sargable> bounds) {
-        if (bounds.isEmpty()) {
-            return statistics.entries(table, index);
+    /** Estimates the number of rows that a search reads. */
+    public double rows(KeyAccess access) {
+        TableDef table = access.table();
+        IndexDef index = access.index();
+        boolean isLongList = listsValues(access) && seeks(access) > MAX_COUNTED;
+        if (access.listsUniqueKeys() || isLongList || !isObservable(access) || (!access.isBounded() && index == null)) {
+            return guess(access);
         }
-        OptionalDouble exactCount = exactCount(table, index, bounds);
-        if (exactCount.isPresent()) {
-            return exactCount.getAsDouble();
+        if (!access.isBounded() && index != null && index.coversAllRows()) {
+            return statistics.rows(table);
         }
-        Sargable last = bounds.get(bounds.size() - 1);
-        int points = last.intervals().isEmpty() ? bounds.size() : bounds.size() - 1;
-        double rows = points == 0 ? statistics.entries(table, index) : statistics.rowsPerValue(table, index, points);
-        for (Sargable bound : bounds.subList(0, points)) {
-            rows *= bound.estimatedPoints();
-        }
-        if (points < bounds.size()) {
-            rows *= fraction(last);
-        }
-        return Math.min(rows, statistics.entries(table, index));
+        KeyBounds bounds = access.keyBounds();
+        return statistics.observe(
+                table, access.withoutConditions(), (view, values) -> {
+                    List<KeyRange> ranges = new KeyRanges(view, index, values).of(bounds);
+                    return count(view, index, ranges);
+                },
+                () -> guess(access));
     }
 
-    /** Returns the default selectivity of intervals whose end values are unknown. */
-    static double fraction(Sargable intervals) {
-        double fraction = 0;
-        for (Sargable.Interval interval : intervals.intervals()) {
+    private static double count(TableView view, @Nullable IndexDef index, List<KeyRange> ranges) {
+        int counted = Math.min(ranges.size(), MAX_COUNTED);
+        double rows = 0;
+        for (int i = 0; i < counted; i++) {
+            KeyRange range = ranges.get((int) ((long) i * ranges.size() / counted));
+            rows += index == null ? view.estimate(range) : view.estimate(index, range);
+        }
+        return counted == 0 ? 0 : rows * ranges.size() / counted;
+    }
+
+    private static boolean listsValues(KeyAccess access) {
+        return access.listedParts() == access.bounds().size()
+                && access.alternatives().stream().allMatch(KeyRangeEstimator::listsValues);
+    }
+
+    private static boolean isObservable(KeyAccess access) {
+        return access.bounds().stream().flatMap(Sargable::values).allMatch(PlanGuards::isObservable)
+                && access.excluded().stream()
+                        .flatMap(List::stream)
+                        .flatMap(Sargable::values)
+                        .allMatch(PlanGuards::isObservable)
+                && access.alternatives().stream().allMatch(KeyRangeEstimator::isObservable);
+    }
+
+    /** Estimates the rows without the values of the bounds. */
+    private double guess(KeyAccess access) {
+        double entries = statistics.entries(access.table(), access.index());
+        List<Sargable> bounds = access.bounds();
+        if (!access.alternatives().isEmpty()) {
+            return Math.min(
+                    entries,
+                    access.alternatives().stream().mapToDouble(this::guess).sum());
+        }
+        List<Sargable.Interval> intervals =
+                bounds.isEmpty() ? List.of() : bounds.get(bounds.size() - 1).intervals();
+        int points = intervals.isEmpty() ? bounds.size() : bounds.size() - 1;
+        double rows = statistics.rowsPerValue(access.table(), access.index(), points) * prefixes(access, points);
+        double fraction = intervals.isEmpty() ? 1 : 0;
+        for (Sargable.Interval interval : intervals) {
             int ends = (interval.lower() == null ? 0 : 1) + (interval.upper() == null ? 0 : 1);
             fraction += ends == 0 ? 0.9 : ends == 1 ? OPEN_RANGE : CLOSED_RANGE;
         }
-        return Math.min(1, fraction);
+        return Math.min(rows * Math.min(1, fraction), entries);
     }
 
-    /** Counts the rows if all bounds are literals and all but the last are single values. Otherwise returns empty. */
-    private OptionalDouble exactCount(TableDef table, @Nullable IndexDef index, List<Sargable> bounds) {
-        boolean points = bounds.subList(0, bounds.size() - 1).stream().allMatch(Sargable::isPoint);
-        if (!points || !bounds.stream().allMatch(Sargable::isLiteral)) {
-            return OptionalDouble.empty();
+    /** Estimates the number of separate key ranges in a search. */
+    public double seeks(KeyAccess access) {
+        return access.alternatives().isEmpty()
+                ? prefixes(access, access.bounds().size())
+                : access.alternatives().stream().mapToDouble(this::seeks).sum();
+    }
+
+    /** Estimates the number of combinations of the values or intervals of the leading key parts. */
+    public double prefixes(KeyAccess access, int parts) {
+        double combinations = 1;
+        for (int part = 0; part < parts; part++) {
+            Sargable bound = access.bounds().get(part);
+            double values = bound.isUnrestricted()
+                    ? statistics.rowsPerValue(access.table(), access.index(), part)
+                            / statistics.rowsPerValue(access.table(), access.index(), part + 1)
+                    : bound.intervals().size();
+            for (Sargable.Point point : bound.points()) {
+                values += point.match() == KeyBounds.Match.ANY_ELEMENT
+                        ? statistics
+                                .guards()
+                                .size(
+                                        point.value(),
+                                        array -> array == null
+                                                ? 0
+                                                : SqlType.elements(array).size(),
+                                        Sargable.ESTIMATED_ARRAY_LENGTH)
+                        : 1;
+            }
+            combinations *= Math.max(1, values);
         }
-        KeyCodec codec = index == null ? table.keyCodec() : table.indexCodec(index);
-        double rows = 0;
-        for (KeyRange range : KeyRanges.ofLiterals(Sargable.keyBounds(bounds), codec)) {
-            rows += statistics.rows(table, index, range);
-        }
-        return OptionalDouble.of(rows);
+        return combinations;
     }
 }

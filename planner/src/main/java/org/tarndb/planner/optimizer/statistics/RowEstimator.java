@@ -98,10 +98,13 @@ public final class RowEstimator {
     }
 
     /** Estimates the value of LIMIT or OFFSET. */
-    public static double count(RexNode rows) {
-        return Rexes.toExpr(rows) instanceof Literal literal && literal.value() instanceof Long count
-                ? Math.max(0, count)
-                : DEFAULT_ROWS;
+    public double count(RexNode rows) {
+        return statistics
+                .guards()
+                .size(
+                        Rexes.toExpr(rows),
+                        value -> value instanceof Number count ? Math.max(0, count.doubleValue()) : Double.NaN,
+                        DEFAULT_ROWS);
     }
 
     private double join(Join join) {
@@ -135,15 +138,16 @@ public final class RowEstimator {
     }
 
     private double groups(Aggregate aggregate) {
-        if (aggregate.getGroupSet().isEmpty()) {
-            return 1;
-        }
-        double rows = rows(aggregate.getInput());
+        return groups(aggregate.getInput(), aggregate.getGroupSet().asList());
+    }
+
+    /** Estimates the number of distinct combinations of some columns. */
+    public double groups(RelNode rel, List<Integer> columns) {
         double groups = 1;
-        for (int column : aggregate.getGroupSet()) {
-            groups *= distinct(aggregate.getInput(), column);
+        for (int column : columns) {
+            groups *= distinct(rel, column);
         }
-        return Math.max(1, Math.min(rows, groups));
+        return columns.isEmpty() ? 1 : Math.max(1, Math.min(rows(rel), groups));
     }
 
     double distinct(RelNode rel, int field) {

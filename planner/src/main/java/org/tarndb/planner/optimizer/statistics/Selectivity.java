@@ -1,5 +1,11 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import org.apache.calcite.plan.RelOptUtil;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
+import java.util.Comparator;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +45,29 @@ final class Selectivity {
     }
 
     double of(RelNode rel, RexNode condition) {
+        CatalogTable table = rel instanceof TableScan scan ? scan.getTable().unwrap(CatalogTable.class) : null;
+        return table == null ? withoutIndex(rel, condition) : ofScan(rel, table.table(), condition);
+    }
+
+    /** Estimates with the search that uses the most conjuncts, and then continues with the others. */
+    private double ofScan(RelNode scan, TableDef table, RexNode condition) {
+        List<Expr> conjuncts = Rexes.toExpr(RelOptUtil.conjunctions(condition));
+        KeyAccess best = Collections.min(
+                statistics.searches(table, conjuncts),
+                Comparator.comparing((KeyAccess access) -> !access.isUniqueLookup())
+                        .thenComparingInt(access -> access.unused().size()));
+        if (best.unused().size() == conjuncts.size()) {
+            return RelOptUtil.conjunctions(condition).stream()
+                    .mapToDouble(conjunct -> withoutIndex(scan, conjunct))
+                    .reduce(1, (a, b) -> a * b);
+        }
+        double fraction = Math.min(1, new KeyRangeEstimator(statistics).rows(best) / Math.max(1, statistics.rows(table)));
+        return best.unused().isEmpty() || best.isUniqueLookup()
+                ? fraction
+                : fraction * ofScan(scan, table, Rexes.toRex(Logical.and(best.unused())));
+    }
+
+    private double withoutIndex(RelNode rel, RexNode condition) {
         return switch (condition.getKind()) {
             case AND -> {
                 double product = 1;
@@ -61,10 +90,6 @@ final class Selectivity {
     }
 
     private double simple(RelNode rel, RexNode condition) {
-        Double indexSelectivity = indexSelectivity(rel, condition);
-        if (indexSelectivity != null) {
-            return indexSelectivity;
-        }
         return switch (condition.getKind()) {
             case EQUALS, IS_NOT_DISTINCT_FROM -> equality(rel, (RexCall) condition);
             case NOT_EQUALS, IS_DISTINCT_FROM -> 1 - equality(rel, (RexCall) condition);
@@ -77,49 +102,13 @@ final class Selectivity {
     }
 
     private static double ofOpaque(Expr condition) {
+        if (condition instanceof Call call && call.function() == Intrinsic.IS_NOT_TRUE) {
+            return 1 - EQUALITY;
+        }
         if (condition instanceof InSet in) {
             return Math.min(0.9, EQUALITY * in.items().size());
         }
         return condition instanceof Call call && call.function().sqlName().startsWith("~") ? PATTERN : UNKNOWN;
-    }
-
-    /**
-     * Estimates from a key that starts with the condition's term, or from a partial index whose predicate is the
-     * condition. Returns null if there is neither.
-     */
-    private @Nullable Double indexSelectivity(RelNode rel, RexNode condition) {
-        if (!(rel instanceof TableScan scan)) {
-            return null;
-        }
-        CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
-        Expr expr = Rexes.toExpr(condition);
-        if (table == null || Exprs.contains(expr, CorrelationRef.class::isInstance)) {
-            return null;
-        }
-        TableDef def = table.table();
-        TableTerms terms = statistics.terms(def);
-        double rows = statistics.rows(def);
-        Sargable sargable = Sargable.of(expr, terms);
-        if (sargable != null && rows == 0) {
-            return 0.0;
-        }
-        if (sargable != null && !def.primaryKey().isEmpty() && def.primaryKey().get(0) == sargable.term()) {
-            return rangeSelectivity(def, null, sargable, rows);
-        }
-        for (IndexDef index : def.indexes()) {
-            if (sargable != null && index.coversAllRows() && terms.term(index, 0) == sargable.term()) {
-                return rangeSelectivity(def, index, sargable, rows);
-            }
-            if (index.isActive() && terms.isPredicate(index, expr)) {
-                return rows == 0 ? 0 : Math.min(1, statistics.entries(def, index) / rows);
-            }
-        }
-        return null;
-    }
-
-    private double rangeSelectivity(TableDef table, @Nullable IndexDef index, Sargable sargable, double rows) {
-        double selected = new KeyRangeEstimator(statistics).rows(table, index, List.of(sargable));
-        return Math.min(1, selected / rows);
     }
 
     private double equality(RelNode rel, RexCall call) {

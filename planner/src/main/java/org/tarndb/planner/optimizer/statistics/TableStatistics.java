@@ -1,5 +1,20 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.optimizer.predicate.ImplicationProver;
+import org.tarndb.planner.optimizer.predicate.ScanConditions;
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
+import org.tarndb.planner.function.EvaluationContext;
+import java.util.function.ToDoubleBiFunction;
+import java.util.BitSet;
+import java.util.concurrent.ConcurrentHashMap;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Cache;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +47,18 @@ public final class TableStatistics {
     private static final int SAMPLES = 9;
     private static final int ROWS_PER_SAMPLE = 32;
 
+    /** Up to this size, any plan is fast enough, so counts are not guarded. */
+    private static final int SMALL_TABLE_ROWS = 256;
+
+    /** The relative change of a count at which a sample is taken again. */
+    private static final double MAX_DRIFT = 0.125;
+
+    /** The samples of all statements. Entries are dropped with their table definition. */
+    private static final Cache<TableDef, Map<PrefixKey, Sample>> SAMPLES_BY_TABLE =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
     private final ReadView current;
+    private final PlanGuards guards;
     private final List<ReadView> earlier;
     private final Function<TableDef, TableTerms> terms;
     private final Map<TableDef, Double> counts = new HashMap<>();
@@ -40,7 +66,12 @@ public final class TableStatistics {
 
     private final Map<Map.Entry<TableDef, Integer>, Double> sampledValues = new HashMap<>();
 
+    private final Map<Map.Entry<TableDef, List<Expr>>, List<KeyAccess>> searches = new HashMap<>();
+
     private record PrefixKey(long tableId, long indexId, int parts) {}
+
+    /** An estimate, and two counts that reveal whether it is still current: the table's and its largest group's. */
+    private record Sample(double rowsPerValue, double tableRows, KeyRange group, double groupRows) {}
 
     /**
      * Creates statistics for a read snapshot.
@@ -48,7 +79,9 @@ public final class TableStatistics {
      * @param earlier the versions used by AS OF clauses, consulted for table definitions that are no longer current
      * @param terms supplies the columns and indexed expressions of each table
      */
-    public TableStatistics(ReadView current, List<ReadView> earlier, Function<TableDef, TableTerms> terms) {
+    public TableStatistics(
+            ReadView current, List<ReadView> earlier, Function<TableDef, TableTerms> terms, PlanGuards guards) {
+        this.guards = guards;
         this.current = current;
         this.earlier = List.copyOf(earlier);
         this.terms = terms;
@@ -57,6 +90,72 @@ public final class TableStatistics {
     /** Returns the columns and indexed expressions of a table. */
     public TableTerms terms(TableDef table) {
         return terms.apply(table);
+    }
+
+    public PlanGuards guards() {
+        return guards;
+    }
+
+    /**
+     * Returns the search of the primary key, followed by that of each index that the conditions allow. A lookup by a
+     * unique key makes the other indexes irrelevant.
+     */
+    public List<KeyAccess> searches(TableDef table, List<Expr> conjuncts) {
+        return searches.computeIfAbsent(Map.entry(table, List.copyOf(conjuncts)), unused -> {
+            ScanConditions conditions = ScanConditions.of(conjuncts, terms(table));
+            KeyAccess primary = conditions.access(table, null);
+            List<KeyAccess> all = new ArrayList<>(List.of(primary));
+            for (IndexDef index : primary.isUniqueLookup() ? List.<IndexDef>of() : table.indexes()) {
+                List<Expr> predicate = index.isActive() ? terms(table).predicate(index) : null;
+                if (predicate != null && (predicate.isEmpty() || implies(table, conjuncts, predicate))) {
+                    KeyAccess access = conditions.access(table, index);
+                    access = access.without(access.residual().stream()
+                            .filter(condition -> !predicate.isEmpty() && implies(table, predicate, List.of(condition)))
+                            .toList());
+                    if (access.isUniqueLookup()) {
+                        return List.of(primary, access);
+                    }
+                    all.add(access);
+                }
+            }
+            return all;
+        });
+    }
+
+    /** Returns whether some conditions imply others, either for all parameter values or for the current ones. */
+    private boolean implies(TableDef table, List<Expr> conditions, List<Expr> conclusions) {
+        ImplicationProver prover = new ImplicationProver(terms(table));
+        if (prover.implies(conditions, conclusions)) {
+            return true;
+        }
+        BitSet columns = new BitSet();
+        conclusions.forEach(conclusion -> Exprs.collectColumns(conclusion, columns));
+        Expr premise = Logical.and(conditions.stream()
+                .filter(condition ->
+                        Exprs.contains(condition, node -> node instanceof ColumnRef column && columns.get(column.index())))
+                .toList());
+        Expr conclusion = Logical.and(conclusions);
+        return !premise.equals(Literal.TRUE)
+                && Exprs.contains(Logical.and(List.of(premise, conclusion)), ParameterRef.class::isInstance)
+                && Boolean.TRUE.equals(guards.decide(
+                        List.of(table, premise, conclusion),
+                        true,
+                        values -> prover.implies(
+                                List.of(Exprs.bindParameters(premise, values)),
+                                List.of(Exprs.bindParameters(conclusion, values)))));
+    }
+
+    /** Returns a guarded count, or the fallback if it needs unknown values. */
+    double observe(
+            TableDef table, Object key, ToDoubleBiFunction<TableView, EvaluationContext> count, DoubleSupplier fallback) {
+        if (current.catalog().table(table.id()) != table) {
+            return guards.estimate(key, false, (view, values) -> count.applyAsDouble(view(table), values), fallback);
+        }
+        return guards.estimate(
+                key,
+                rows(table) > SMALL_TABLE_ROWS,
+                (view, values) -> count.applyAsDouble(view.statistics(table), values),
+                fallback);
     }
 
     private TableView view(TableDef table) {
@@ -155,13 +254,20 @@ public final class TableStatistics {
      * @param index the index, or null for the primary key
      */
     public double rowsPerValue(TableDef table, @Nullable IndexDef index, int parts) {
+        if (parts == 0) {
+            return Math.max(1, entries(table, index));
+        }
         if (isUnique(table, index, parts)) {
             return 1;
+        }
+        if (index != null && parts > index.columns().size()) {
+            int rowKeyParts = parts - index.columns().size();
+            return Math.min(rowsPerValue(table, index, parts - rowKeyParts), rowsPerValue(table, null, rowKeyParts));
         }
         PrefixKey key = new PrefixKey(table.id(), index == null ? -1 : index.id(), parts);
         Double estimate = rowsPerValue.get(key);
         if (estimate == null) {
-            estimate = unlessCorrupted(() -> sample(table, index, parts));
+            estimate = unlessCorrupted(() -> currentSample(table, index, key).rowsPerValue);
             rowsPerValue.put(key, estimate);
         }
         return estimate;
@@ -173,35 +279,51 @@ public final class TableStatistics {
                 : index.unique() && parts >= index.columns().size();
     }
 
+    /** Returns the sample of an earlier statement unless the data has changed noticeably since. */
+    private Sample currentSample(TableDef table, @Nullable IndexDef index, PrefixKey key) {
+        Map<PrefixKey, Sample> samples = SAMPLES_BY_TABLE.get(table, unused -> new ConcurrentHashMap<>());
+        Sample sample = samples.get(key);
+        if (sample == null
+                || Math.abs(rows(table) - sample.tableRows) > MAX_DRIFT * sample.tableRows
+                || Math.abs(rows(table, index, sample.group) - sample.groupRows) > MAX_DRIFT * sample.groupRows) {
+            sample = sample(table, index, key.parts);
+            samples.put(key, sample);
+        }
+        return sample;
+    }
+
     /** Samples group sizes across the key range. The harmonic mean corrects for large groups being hit more often. */
-    private double sample(TableDef table, @Nullable IndexDef index, int parts) {
+    private Sample sample(TableDef table, @Nullable IndexDef index, int parts) {
         byte[] first = firstKey(table, index, KeyRange.all(), false);
         byte[] last = firstKey(table, index, KeyRange.all(), true);
-        if (first == null || last == null) {
-            return 1;
-        }
         KeyCodec codec = index == null ? table.keyCodec() : table.indexCodec(index);
         double inverses = 0;
         int samples = 0;
-        for (byte[] sampleKey : sampleKeys(first, last)) {
+        KeyRange largest = KeyRange.all();
+        double largestRows = 0;
+        for (byte[] sampleKey : first == null || last == null ? List.<byte[]>of() : sampleKeys(first, last)) {
             byte[] key = firstKey(table, index, new KeyRange(sampleKey, true, null, true), false);
             if (key != null) {
-                @Nullable Object[] values = codec.decode(key);
-                KeyRange range = KeyRange.prefix(codec.encodePrefix(values, parts));
-                inverses += 1 / Math.max(1, rows(table, index, range));
+                KeyRange group = KeyRange.prefix(codec.prefix(key, parts));
+                double rows = rows(table, index, group);
+                largest = rows > largestRows ? group : largest;
+                largestRows = Math.max(largestRows, rows);
+                inverses += 1 / Math.max(1, rows);
                 samples++;
             }
         }
-        return samples == 0 ? 1 : samples / inverses;
+        return new Sample(samples == 0 ? 1 : samples / inverses, rows(table), largest, largestRows);
     }
 
     private byte @Nullable [] firstKey(TableDef table, @Nullable IndexDef index, KeyRange range, boolean descending) {
         TableView rows = view(table);
-        RowCursor cursor = index == null ? rows.scan(range, descending) : rows.scan(index, range, descending);
+        RowCursor cursor = index == null ? rows.scan(range, descending) : rows.scanEntries(index, range, descending);
         if (!cursor.next()) {
             return null;
         }
-        return index == null ? cursor.key() : table.entries(index).key(cursor.row());
+        return index == null
+                ? cursor.key()
+                : Arrays.copyOf(cursor.key(), table.entries(index).keyLength(cursor.key()));
     }
 
     /** Returns evenly spaced keys, interpolating on the eight bytes that follow the common prefix. */
@@ -230,12 +352,4 @@ public final class TableStatistics {
         return number;
     }
 
-    /** Returns the key columns of an index, or of the primary key if {@code index} is null. */
-    public static List<IndexColumn> keyColumns(TableDef table, @Nullable IndexDef index) {
-        return index != null
-                ? index.columns()
-                : table.primaryKey().stream()
-                        .map(ordinal -> new IndexColumn(ordinal, false, false))
-                        .toList();
-    }
 }

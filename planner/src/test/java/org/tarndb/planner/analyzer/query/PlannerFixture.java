@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ final class PlannerFixture implements AutoCloseable {
                 new ParameterTypes(parameterTypes),
                 Cancellation.never());
         QueryPlanner planner = new QueryCompilation(
-                context, new PlanContext(session.view(), PlanRunner.CURRENT, () -> systemViews, access));
+                context, new PlanContext(session.view(), PlanRunner.CURRENT, () -> systemViews, access, PlanGuards.withoutValues(session.view())));
         PlannedQuery planned = statement instanceof Query query
                 ? planner.plan(query)
                 : new PlannedQuery(

@@ -1,0 +1,24 @@
+package org.tarndb.planner.exec.scan;
+
+/**
+ * The order in which a scan returns its keys.
+ *
+ * @param ignoredParts the number of leading key parts that do not affect the order. The bounds must list their values,
+ *     and the scan merges the keys of each combination.
+ * @param movesNulls whether NULLs in the next part go to the other end
+ */
+public record ScanOrder(boolean descending, int ignoredParts, boolean movesNulls) {
+    public static final ScanOrder FORWARD = new ScanOrder(false, 0, false);
+    public static final ScanOrder BACKWARD = new ScanOrder(true, 0, false);
+
+    public boolean merges() {
+        return ignoredParts > 0 || movesNulls;
+    }
+
+    @Override
+    public String toString() {
+        return (descending ? " descending" : "")
+                + (ignoredParts > 0 ? " merged after part " + ignoredParts : "")
+                + (movesNulls ? " with nulls moved" : "");
+    }
+}

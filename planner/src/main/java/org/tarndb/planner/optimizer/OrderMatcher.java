@@ -1,0 +1,97 @@
+package org.tarndb.planner.optimizer;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.exec.scan.ScanOrder;
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
+import org.tarndb.planner.optimizer.predicate.Sargable;
+import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.IndexDef;
+
+/** The test of whether a search can return its rows in a required order. It considers the whole entry of an index. */
+final class OrderMatcher {
+    private final KeyAccess access;
+    private final List<IndexColumn> columns;
+    private final List<Integer> key;
+    private final Set<Integer> fixed;
+    private final List<SortKey> order;
+
+    /**
+     * @param fixed the terms that have the same value in all result rows
+     * @param order the required order, whose column numbers are {@link TableTerms} numbers
+     */
+    OrderMatcher(KeyAccess access, TableTerms terms, Set<Integer> fixed, List<SortKey> order) {
+        this.access = access;
+        this.columns = TableTerms.entryColumns(access.table(), access.index());
+        this.key = terms.entryTerms(access.table(), access.index());
+        this.fixed = fixed;
+        this.order = order;
+    }
+
+    /** Returns the simplest way to scan in the required order, or null if there is none. */
+    @Nullable
+    ScanOrder match() {
+        if (access.isUniqueLookup()) {
+            return ScanOrder.FORWARD;
+        }
+        ScanOrder result = match(0);
+        for (int parts = 1; result == null && parts <= access.listedParts(); parts++) {
+            result = match(parts);
+        }
+        return result;
+    }
+
+    private @Nullable ScanOrder match(int ignoredParts) {
+        Set<Integer> settled = new HashSet<>(fixed);
+        ScanOrder result = null;
+        int part = ignoredParts;
+        for (SortKey next : order) {
+            if (settled.contains(next.column()) || identifyRow(settled)) {
+                continue;
+            }
+            while (part < key.size() && settled.contains(key.get(part))) {
+                part++;
+            }
+            if (part == key.size() || key.get(part) != next.column()) {
+                return null;
+            }
+            boolean backward = next.descending() != columns.get(part).descending();
+            boolean movesNulls = mayBeNull(part) && next.nullsFirst() != (columns.get(part).nullsFirst() ^ backward);
+            if (result == null && (!movesNulls || part <= access.listedParts())) {
+                result = new ScanOrder(backward, movesNulls ? part : ignoredParts, movesNulls);
+            } else if (result == null || movesNulls || backward != result.descending()) {
+                return null;
+            }
+            settled.add(next.column());
+        }
+        return result == null ? ScanOrder.FORWARD : result;
+    }
+
+    /** Returns whether no two rows agree in some terms, so that further sort keys are irrelevant. */
+    private boolean identifyRow(Set<Integer> terms) {
+        IndexDef index = access.index();
+        boolean unique = index != null && index.unique();
+        for (int part = 0; index != null && part < index.columns().size(); part++) {
+            unique &= terms.contains(key.get(part))
+                    && !(mayBeNull(part) && index.shape().nullsDistinct());
+        }
+        return unique
+                || (access.table().hasPrimaryKey()
+                        && terms.containsAll(access.table().primaryKey()));
+    }
+
+    private boolean mayBeNull(int part) {
+        IndexColumn column = columns.get(part);
+        Sargable bound = part < access.bounds().size() ? access.bounds().get(part) : null;
+        return (column.isExpression()
+                        || access.table().columns().get(column.ordinal()).nullable())
+                && (bound == null
+                        || bound.isUnrestricted()
+                        || bound.points().stream().anyMatch(point -> point.match() == KeyBounds.Match.NOT_DISTINCT));
+    }
+}

@@ -1,0 +1,102 @@
+package org.tarndb.planner.optimizer.rewrite;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Case;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.Coalesce;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The rewrite that decides the parts of a condition that do not depend on the row. For example, {@code ? IS NULL OR c =
+ * ?} becomes either TRUE or {@code c = ?}, which can use an index.
+ */
+public final class ConstantConditions {
+    private final PlanGuards guards;
+
+    public ConstantConditions(PlanGuards guards) {
+        this.guards = guards;
+    }
+
+    /** Simplifies the filters and join conditions of a tree. */
+    public RelNode apply(RelNode original) {
+        RelNode rel = Rels.mapInputs(original, this::apply);
+        if (!(rel instanceof Filter || rel instanceof Join) || Rels.isVolatile(rel)) {
+            return rel;
+        }
+        Expr before = Rexes.toExpr(rel instanceof Join join ? join.getCondition() : ((Filter) rel).getCondition());
+        Expr after = condition(before);
+        if (after.equals(before)) {
+            return rel;
+        }
+        boolean never = after.equals(Literal.FALSE);
+        if (rel instanceof Join join) { // A join that has lost its keys would test every pair of rows.
+            return never ? rel : Rels.join(join.getLeft(), join.getRight(), after, join.getJoinType());
+        }
+        return never ? Rels.limit(rel.getInput(0), 0) : Rels.filter(rel.getInput(0), after);
+    }
+
+    /** Returns a condition that is TRUE for the same rows. It may be FALSE instead of NULL. */
+    private Expr condition(Expr original) {
+        Boolean constant = guards.isTrue(original);
+        if (constant != null) {
+            return constant ? Literal.TRUE : Literal.FALSE;
+        }
+        if (!(original instanceof Logical logical)) {
+            Expr chosen = chooseBranches(original);
+            return chosen.equals(original) ? original : condition(chosen);
+        }
+        boolean and = logical.kind() == Logical.Kind.AND;
+        List<Expr> operands = new ArrayList<>();
+        for (Expr operand : logical.operands()) {
+            Expr simplified = condition(operand);
+            if (simplified.equals(and ? Literal.FALSE : Literal.TRUE)) {
+                return simplified;
+            }
+            if (!simplified.equals(and ? Literal.TRUE : Literal.FALSE)) {
+                operands.add(simplified);
+            }
+        }
+        return and ? Logical.and(operands) : Logical.or(operands);
+    }
+
+    /** Resolves CASE and COALESCE where a constant selects the branch, as in {@code c = coalesce(?, c)}. */
+    private Expr chooseBranches(Expr expr) {
+        if (expr instanceof Call) {
+            return Exprs.mapChildren(expr, this::chooseBranches);
+        }
+        List<Case.When> branches = new ArrayList<>();
+        if (expr instanceof Case choice) {
+            branches.addAll(choice.branches());
+            branches.add(new Case.When(Literal.TRUE, choice.otherwise()));
+        } else if (expr instanceof Coalesce coalesce) {
+            for (Expr operand : coalesce.operands()) {
+                boolean last = branches.size() == coalesce.operands().size() - 1;
+                branches.add(new Case.When(
+                        last ? Literal.TRUE : Call.of(Intrinsic.IS_NOT_NULL, SqlType.BOOLEAN, operand), operand));
+            }
+        }
+        for (int i = 0; i < branches.size() && Exprs.usesColumns(expr); i++) {
+            Boolean taken = guards.isTrue(branches.get(i).condition());
+            if (taken == null) {
+                break;
+            }
+            if (taken) {
+                Expr result = chooseBranches(branches.get(i).result());
+                return result.type().equals(expr.type()) ? result : new CastExpr(result, expr.type());
+            }
+        }
+        return expr;
+    }
+}

@@ -1,0 +1,209 @@
+package org.tarndb.planner.optimizer.statistics;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.DomainCheck;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.ConstantContext;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.storage.env.Entropy;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.view.ReadView;
+
+/**
+ * The optimizer's only access to the values of one execution, such as its parameters and the current time. Each
+ * observation is recorded as a {@link Guard}, which later executions repeat to find out whether the plan suits them.
+ * This follows Graefe and Ward, "Dynamic Query Evaluation Plans", SIGMOD 1989, but alternatives are planned only when an
+ * execution needs them. Not thread-safe.
+ */
+public final class PlanGuards {
+    /** The factor by which a count may differ from the one that the plan was chosen for. */
+    public static final double TOLERANCE = 4;
+
+    /** Smaller counts are not distinguished. */
+    private static final double MIN_COUNT = 8;
+
+    /** Further estimates go unguarded, which bounds the work for each execution. */
+    private static final int MAX_ESTIMATES = 32;
+
+    /** An observation. Cached plans retain it, so it must not refer to a read snapshot or to the planner. */
+    @FunctionalInterface
+    interface Probe {
+        double measure(ReadView view, EvaluationContext values);
+    }
+
+    /** An observation and its outcome during planning. Immutable and thread-safe. */
+    public static final class Guard {
+        private final Probe probe;
+        private final double expected;
+
+        /** Whether the plan may return wrong rows for another outcome. Otherwise it may only be slow. */
+        private final boolean required;
+
+        private Guard(Probe probe, double expected, boolean required) {
+            this.probe = probe;
+            this.expected = expected;
+            this.required = required;
+        }
+    }
+
+    private final ReadView view;
+    private final EvaluationContext execution;
+    private final List<Guard> guards = new ArrayList<>();
+    private final Map<Object, Double> outcomes = new HashMap<>();
+    private int estimates;
+
+    /** Observes an execution. While a statement is only being prepared, its parameters are unknown. */
+    public PlanGuards(ReadView view, EvaluationContext execution) {
+        this.view = view;
+        this.execution = execution;
+    }
+
+    /** Returns an instance for a plan that must be correct for every execution. */
+    public static PlanGuards withoutValues(ReadView view) {
+        return new PlanGuards(view, ConstantContext.INSTANCE);
+    }
+
+    /** Returns the guards that have been recorded. */
+    public List<Guard> toList() {
+        return List.copyOf(guards);
+    }
+
+    /**
+     * Returns the largest factor by which an execution's counts differ from those of a plan, or infinity if the plan
+     * must not be used.
+     */
+    public static double deviation(List<Guard> guards, ReadView view, EvaluationContext execution) {
+        double worst = 1;
+        for (int i = 0; i < guards.size(); i++) {
+            Guard guard = guards.get(i);
+            double actual = measure(guard.probe, view, execution);
+            if (guard.required && Double.compare(actual, guard.expected) != 0) {
+                return Double.POSITIVE_INFINITY;
+            }
+            if (!guard.required && !Double.isNaN(actual)) {
+                double ratio = Math.max(actual, MIN_COUNT) / Math.max(guard.expected, MIN_COUNT);
+                worst = Math.max(worst, Math.max(ratio, 1 / ratio));
+            }
+        }
+        return worst;
+    }
+
+    /** Returns NaN if a value is missing or fails. The execution reports the error if it needs that value. */
+    private static double measure(Probe probe, ReadView view, EvaluationContext execution) {
+        try {
+            return probe.measure(view, new Values(execution));
+        } catch (TarnException e) {
+            return Double.NaN;
+        }
+    }
+
+    /** Returns whether an expression can be evaluated before the statement runs, cheaply and without any effect. */
+    public static boolean isObservable(Expr expr) {
+        return !Exprs.contains(
+                expr,
+                node -> node instanceof ColumnRef
+                        || node instanceof CorrelationRef
+                        || node instanceof Subquery
+                        || node instanceof DomainCheck
+                        || (node instanceof Call call
+                                && call.function().input().compareTo(Function.Input.CLOCK) > 0))
+                && !Exprs.isVolatile(expr);
+    }
+
+    /** Returns whether a condition is TRUE, or null if that is unknown. The plan may rely on the answer. */
+    public @Nullable Boolean isTrue(Expr condition) {
+        if (!isObservable(condition)) {
+            return null;
+        }
+        CompiledExpr compiled = ExprCompiler.compile(condition);
+        return decide(
+                condition, Exprs.dependsOnSession(condition), values -> Boolean.TRUE.equals(compiled.value(values)));
+    }
+
+    /** Returns the outcome of a test, or null if it is unknown. Tests with equal keys are recorded once. */
+    @Nullable
+    Boolean decide(Object key, boolean varies, Predicate<EvaluationContext> test) {
+        double outcome = outcomes.computeIfAbsent(key, unused -> {
+            Probe probe = (ignored, values) -> test.test(values) ? 1 : 0;
+            double measured = measure(probe, view, execution);
+            if (varies) {
+                guards.add(0, new Guard(probe, measured, true)); // These are cheaper than counts.
+            }
+            return measured;
+        });
+        return Double.isNaN(outcome) ? null : outcome == 1;
+    }
+
+    /** Returns the size of an expression's value, such as a row count or an array length, or else the fallback. */
+    double size(Expr expr, ToDoubleFunction<@Nullable Object> size, double fallback) {
+        if (!isObservable(expr)) {
+            return fallback;
+        }
+        CompiledExpr compiled = ExprCompiler.compile(expr);
+        return estimate(
+                expr,
+                Exprs.dependsOnSession(expr),
+                (ignored, values) -> size.applyAsDouble(compiled.value(values)),
+                () -> fallback);
+    }
+
+    /** Returns a count, or the fallback if it is unknown. Counts with equal keys are recorded once. */
+    double estimate(Object key, boolean varies, Probe probe, DoubleSupplier fallback) {
+        Double outcome = outcomes.get(key);
+        if (outcome == null) {
+            double measured = measure(probe, view, execution);
+            outcome = Double.isNaN(measured) ? fallback.getAsDouble() : measured;
+            outcomes.put(key, outcome);
+            if (varies && estimates++ < MAX_ESTIMATES) {
+                guards.add(new Guard(probe, outcome, false));
+            }
+        }
+        return outcome;
+    }
+
+    /** The part of an execution that a probe can see. In particular, a function cannot run statements in it. */
+    private record Values(EvaluationContext execution) implements EvaluationContext {
+        @Override
+        public Parameters parameters() {
+            return execution.parameters();
+        }
+
+        @Override
+        public Instant statementTime() {
+            return execution.statementTime();
+        }
+
+        @Override
+        public SessionInfo session() {
+            return execution.session();
+        }
+
+        @Override
+        public Entropy entropy() {
+            return ConstantContext.INSTANCE.entropy();
+        }
+
+        @Override
+        public @Nullable Object correlation(int correlationId, int index) {
+            return ConstantContext.INSTANCE.correlation(correlationId, index);
+        }
+    }
+}
