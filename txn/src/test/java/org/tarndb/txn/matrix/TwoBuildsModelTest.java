@@ -3,6 +3,7 @@ package org.tarndb.txn.matrix;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.job.JobPauses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -86,7 +87,7 @@ class TwoBuildsModelTest {
         Run(KeyKind first, KeyKind second, long seed) {
             random = new Random(first.ordinal() + 31L * (second.ordinal() + 31 * seed));
             db = new TestDatabase(seed, TestStorage.forSeed(seed).applyTo(OPTIONS), BUILD_OPTIONS, Simulation.TABLE);
-            db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+            db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
             builds = List.of(new Build("I", first), new Build("J", second));
             for (int i = 0; i < WRITERS; i++) {
                 sessions.add(new Session("W" + i));
@@ -208,7 +209,7 @@ class TwoBuildsModelTest {
                     register();
                 } else if (isRegistered() && !handle().isEnded()) {
                     switch (choice) {
-                        case 0 -> handle().pause();
+                        case 0 -> JobPauses.pause(handle());
                         case 1, 2 -> resume();
                         case 3, 4 -> run();
                         case 5 -> maybeCancel();
@@ -267,7 +268,7 @@ class TwoBuildsModelTest {
 
             void resume() {
                 if (isRegistered()) {
-                    handle().resume();
+                    JobPauses.resume(handle());
                 }
             }
 
@@ -275,7 +276,7 @@ class TwoBuildsModelTest {
             void run() {
                 if (isRegistered() && !isInStep) {
                     threadRunning = true;
-                    db.scheduler.background("tarn-build-" + name.name()).proceed();
+                    db.scheduler.background("tarn-job-" + name.name()).proceed();
                 }
             }
 
