@@ -50,6 +50,9 @@ final class ScanPlanner {
     /** The number of values of a skipped part above which a skip scan is not considered. */
     private static final double MAX_SKIPPED_VALUES = 200;
 
+    /** The cost of each value of a skipped part, which the guard and the scan both find and then search. */
+    private static final double SKIP_COST = 10 * Cost.SEEK;
+
     /** The number of cursors that a scan may keep open. */
     private static final double MAX_MERGED = 1000;
 
@@ -139,7 +142,7 @@ final class ScanPlanner {
                 .thenComparingInt(access -> access.unused().size()));
         ScanConditions conditions = ScanConditions.of(request.conjuncts, terms(request.source));
         double resultRows = statistics.rows(request.table())
-                * estimator.selectivity(request.scan, Rexes.toRex(Logical.and(request.conjuncts)));
+                * (request.conjuncts.isEmpty() ? 1 : estimator.selectivity(request.scan, Rexes.toRex(Logical.and(request.conjuncts))));
         List<Candidate> paths = new ArrayList<>();
         for (KeyAccess access : searches) {
             addPath(request, conditions, access, resultRows, paths);
@@ -199,7 +202,8 @@ final class ScanPlanner {
                 + (fetches ? Cost.FETCH * random : 0)
                 + (filter == null ? 0 : Cost.EVALUATE)
                 + (direction.merges() ? Cost.HASH_PROBE : 0);
-        double cost = keys.seeks(access) * Cost.SEEK * random
+        double seek = access.isSkipScan() ? SKIP_COST : Cost.SEEK;
+        double cost = keys.seeks(access) * seek * random
                 + (index == null && access.isUniqueLookup() ? 0 : read * perRow);
         if (allowedPaths.allows(plan)) {
             paths.add(new Candidate(request.source.applyAsOf(plan), cost, order != null));

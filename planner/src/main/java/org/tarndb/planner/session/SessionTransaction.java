@@ -74,6 +74,8 @@ final class SessionTransaction {
 
     private @Nullable Transaction open;
     private MigrationRules.@Nullable RowLimit rowLimit;
+
+    private long rowsRead;
     /** The level that was requested for {@link #open}, which runs READ UNCOMMITTED as READ COMMITTED. */
     private IsolationLevel openIsolation = IsolationLevel.READ_COMMITTED;
     /** The transaction of the auto-commit statement that is currently running, if it writes. */
@@ -331,7 +333,13 @@ final class SessionTransaction {
         return limited;
     }
 
+    /** Returns the number of rows that the session's operators have read from tables, before any filter. */
+    long rowsRead() {
+        return rowsRead;
+    }
+
     void onRowsRead(int rows) {
+        rowsRead += rows;
         if (rowLimit != null) {
             rowLimit.onRead(rows);
         }

@@ -95,27 +95,14 @@ final class ScanOperator implements Operator {
         rows = new byte[blockRows][];
         keys = stepKeys == null ? keys : new byte[blockRows][];
         int count = 0;
-        while (count == 0 && (cursor != null || ranges.hasNext())) {
-            if (cursor == null) {
-                cursor = cursors.apply(ranges.next());
-            }
-            count = readBlock(cursor);
-        }
-        return count;
-    }
-
-    private int readBlock(RowCursor source) {
-        int count = 0;
-        for (long bytes = 0; count < blockRows && bytes < Batch.MAX_BYTES; ) {
+        for (long bytes = 0; count < blockRows && bytes < Batch.MAX_BYTES && (cursor != null || ranges.hasNext()); ) {
+            RowCursor source = cursor == null ? cursors.apply(ranges.next()) : cursor;
             int wanted = Math.min(step, blockRows - count);
             int found = source.read(stepKeys, stepRows, wanted);
             long stepBytes = append(stepRows, rows, count, found)
                     + (stepKeys == null ? 0 : append(stepKeys, keys, count, found));
             count += found;
-            if (found < wanted) {
-                cursor = null;
-                break;
-            }
+            cursor = found < wanted ? null : source;
             bytes += stepBytes;
             step = stepBytes * GROWTH > Batch.MAX_BYTES ? 1 : Math.min(MAX_STEP, step * GROWTH);
         }

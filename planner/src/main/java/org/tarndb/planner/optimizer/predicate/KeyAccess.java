@@ -54,6 +54,10 @@ public record KeyAccess(
         return (int) bounds.stream().takeWhile(bound -> !bound.points().isEmpty()).count();
     }
 
+    public boolean isSkipScan() {
+        return bounds.stream().anyMatch(Sargable::isUnrestricted);
+    }
+
     /** Returns whether the search reads only a part of the keys. */
     public boolean isBounded() {
         return !bounds.isEmpty() || !alternatives.isEmpty();

@@ -72,7 +72,7 @@ public final class ScanConditions {
     /** Returns a search that passes over the first key part without a bound, or null if the next part has none. */
     public @Nullable KeyAccess skipScan(TableDef table, @Nullable IndexDef index) {
         KeyAccess access = search(table, index, true);
-        return access.bounds().stream().anyMatch(Sargable::isUnrestricted) ? access : null;
+        return access.isSkipScan() ? access : null;
     }
 
     /** Also tries to narrow the search with each OR among the candidates. */

@@ -1,0 +1,176 @@
+package org.tarndb.planner.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+import org.tarndb.planner.api.Result;
+import org.tarndb.planner.prepare.PlannedStatement;
+
+/**
+ * Checks how many rows statements read. The script describes its format. Each statement must also have the same result
+ * as on a copy of the tables without keys or indexes.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class AccessPathsTest {
+    private static final Path SCRIPT = Path.of("src/test/scripts/plans/rows-read.sql");
+    private static final Pattern CASE = Pattern.compile("(?s)/\\* (\\d+) \\*/ (.*)");
+    private static final Pattern VALUES = Pattern.compile("<<(.*?)>>");
+    private static final int FIRST_TIER_STRIDE = 6;
+
+    private final InMemoryDatabase database = new InMemoryDatabase();
+    private final Client client = database.connect();
+    private final Client plain = database.connect();
+    private final List<Case> cases = new ArrayList<>();
+
+    private record Case(int maxRows, String sql) {}
+
+    @BeforeAll
+    void load() throws IOException {
+        plain.run("CREATE SCHEMA plain");
+        plain.run("SET search_path = plain");
+        for (String text : Files.readString(SCRIPT).replaceAll("(?m)^--.*", "").split(";\\s*\n")) {
+            String sql = text.strip();
+            Matcher matcher = CASE.matcher(sql);
+            if (matcher.matches()) {
+                cases.add(new Case(Integer.parseInt(matcher.group(1)), matcher.group(2)));
+            } else {
+                client.run(sql);
+                if (!sql.contains(" INDEX ")) {
+                    plain.run(sql.replaceAll(",\\s+PRIMARY KEY \\(.*?\\)", ""));
+                }
+            }
+        }
+    }
+
+    @AfterAll
+    void close() {
+        database.close();
+    }
+
+    @TestFactory
+    Stream<DynamicTest> readsFewRows() {
+        return Stream.iterate(0, i -> i < cases.size(), i -> i + FIRST_TIER_STRIDE)
+                .map(cases::get)
+                .map(test -> DynamicTest.dynamicTest(test.sql, () -> check(test, "BEGIN", List.of())));
+    }
+
+    @TestFactory
+    @Tag("slow")
+    Stream<DynamicTest> readsFewRowsAfterOwnWrites() {
+        List<String> writes = List.of(
+                "UPDATE orders SET created = created + interval '90 s', status = 'open', shipped = NULL"
+                        + " WHERE id IN (3, 4000, 5998)",
+                "DELETE FROM orders WHERE id IN (1, 1000, 6000)",
+                "INSERT INTO orders (id, customer, status, created) VALUES (7000, 7, 'new', '2024-01-02')");
+        return cases.stream()
+                .map(test -> DynamicTest.dynamicTest(test.sql, () -> {
+                    check(test, "BEGIN", List.of());
+                    check(test, "BEGIN ISOLATION LEVEL SERIALIZABLE", writes);
+                }));
+    }
+
+    private void check(Case test, String begin, List<String> writes) {
+        int runs = VALUES.matcher(test.sql)
+                .results()
+                .mapToInt(values -> values.group(1).split("\\|").length)
+                .max()
+                .orElse(1);
+        // The second round reuses the plans of the first.
+        for (int run = 0; run < (runs == 1 ? 1 : 2 * runs); run++) {
+            int position = run;
+            List<@Nullable Object> parameters = new ArrayList<>();
+            String literals = VALUES.matcher(test.sql).replaceAll(values -> {
+                String[] choices = values.group(1).split("\\|");
+                String literal = choices[position % runs % choices.length];
+                parameters.add(toValue(literal));
+                return Matcher.quoteReplacement(literal);
+            });
+            String expected = outcome(plain, begin, writes, Integer.MAX_VALUE, literals);
+            assertEquals(expected, outcome(client, begin, writes, test.maxRows, literals), literals);
+            String prepared = VALUES.matcher(test.sql).replaceAll("?");
+            assertEquals(
+                    expected,
+                    outcome(client, begin, writes, test.maxRows, prepared, parameters.toArray()),
+                    parameters.toString());
+        }
+    }
+
+    private static @Nullable Object toValue(String literal) {
+        if (literal.startsWith("'")) {
+            return literal.substring(1, literal.length() - 1);
+        }
+        return switch (literal) {
+            case "NULL" -> null;
+            case "true", "false" -> Boolean.valueOf(literal);
+            default -> literal.contains(".") ? new BigDecimal(literal) : (Object) Long.valueOf(literal);
+        };
+    }
+
+    private static String outcome(
+            Client client, String begin, List<String> writes, int maxRows, String sql, @Nullable Object... parameters) {
+        client.run(begin);
+        try {
+            writes.forEach(client::run);
+            long before = client.session().transaction().rowsRead();
+            Result result = client.execute(sql, parameters);
+            Stream<String> rows = result.rows() == null
+                    ? Stream.of(Long.toString(result.updateCount()))
+                    : Client.readAll(result.rows()).stream().map(List::toString);
+            long read = client.session().transaction().rowsRead() - before;
+            assertTrue(read <= maxRows, () -> read + " rows read by " + client.text("EXPLAIN " + sql, parameters));
+            return (sql.contains("ORDER BY") ? rows : rows.sorted()).toList().toString();
+        } finally {
+            client.run("ROLLBACK");
+        }
+    }
+
+    @Test
+    void keepsOnePlanForEachMagnitude() {
+        String sql = "SELECT note FROM orders WHERE created > ?";
+        PlannedStatement few = planFor(sql, "2024-01-05 03:50");
+        PlannedStatement all = planFor(sql, "2024-01-01");
+        assertTrue(few.plan().operators().inputs().get(0).describe().startsWith("IndexScan"));
+        assertTrue(all.plan().operators().inputs().get(0).describe().startsWith("TableScan"));
+        assertSame(few, planFor(sql, "2024-01-05 03:52"));
+        assertSame(all, planFor(sql, "2024-01-02"));
+    }
+
+    private PlannedStatement planFor(String sql, Object value) {
+        DefaultPreparedSql prepared = (DefaultPreparedSql) client.session().prepare(sql);
+        client.session().execute(prepared, Client.parameters(value), 0).rows().close();
+        return prepared.planned();
+    }
+
+    @Test
+    void followsChangingDistribution() {
+        client.run("CREATE TABLE job (id int PRIMARY KEY, state text, due int, payload text)");
+        client.run("CREATE INDEX ON job (state)");
+        client.run("CREATE INDEX ON job (due)");
+        client.run("INSERT INTO job SELECT n, 'ready', n, 'x' FROM generate_series(1, 2000) n");
+        for (int done : List.of(0, 1990)) {
+            client.run("UPDATE job SET state = 'done' WHERE id <= ?", done);
+            for (String key : List.of("id", "due")) {
+                String next = "SELECT id FROM job WHERE state = 'ready' ORDER BY " + key + " LIMIT 1 FOR UPDATE";
+                assertEquals("[[" + (done + 1) + "]]", outcome(client, "BEGIN", List.of(), 32, next));
+            }
+        }
+    }
+}
