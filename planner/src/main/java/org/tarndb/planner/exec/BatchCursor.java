@@ -73,6 +73,11 @@ public final class BatchCursor implements Operator {
     }
 
     @Override
+    public long skip(long rows) {
+        return isAtEndOfBatch() ? input.skip(rows) : 0;
+    }
+
+    @Override
     public void offerFilter(int column, RuntimeFilter filter) {
         input.offerFilter(column, filter);
     }

@@ -37,6 +37,11 @@ public interface Operator extends AutoCloseable {
 
     /** Allows, but does not require, the operator to omit the rows that a filter on an output column rejects. */
     default void offerFilter(int column, RuntimeFilter filter) {}
+    /** Discards up to this many of the first rows, if that is cheaper than returning them. Returns their number. */
+    default long skip(long rows) {
+        return 0;
+    }
+
     /** Returns an operator that transforms each batch and skips empty results. Closing it closes this operator. */
     default Operator map(UnaryOperator<Batch> transform) {
         return of(

@@ -64,6 +64,13 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
         }
 
         @Override
+        public long skip(long rows) {
+            return expressions.stream().allMatch(expression -> expression.source() instanceof ColumnRef)
+                    ? input.skip(rows)
+                    : 0;
+        }
+
+        @Override
         public void offerFilter(int column, RuntimeFilter filter) {
             if (expressions.get(column).source() instanceof ColumnRef source
                     && expressions.stream().noneMatch(expression -> Exprs.isVolatile(expression.source()))) {

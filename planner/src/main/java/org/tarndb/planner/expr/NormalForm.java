@@ -1,5 +1,7 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.SqlType;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,14 @@ public final class NormalForm {
     private static Expr ofCall(Call call) {
         List<Expr> arguments = call.arguments();
         if (!(call.function() instanceof Intrinsic function)) {
-            return new Call(call.function(), arguments, call.type(), true);
+            List<Expr> uncast = arguments.stream()
+                    .map(argument -> argument instanceof CastExpr cast
+                                    && cast.type().equals(SqlType.TEXT)
+                                    && cast.operand().type().kind() == TypeKind.VARCHAR
+                            ? cast.operand()
+                            : argument)
+                    .toList();
+            return new Call(call.function(), uncast, call.type(), true);
         }
         if (function == Intrinsic.NOT
                 && arguments.get(0) instanceof Call inner

@@ -48,12 +48,38 @@ final class AggregatePlanner {
         Candidate input = planner.plan(aggregate.getInput(), RequiredProperties.NONE);
         Candidate allRows = hashAggregate(aggregate, input, ordered);
         if (!isUngrouped(aggregate)) {
-            return required.rows() < allRows.rows() ? firstGroups(aggregate, required, allRows) : allRows;
+            Candidate best = required.rows() < allRows.rows() ? firstGroups(aggregate, required, allRows) : allRows;
+            Candidate firstRows = firstOfEachGroup(aggregate);
+            return firstRows == null
+                    ? best
+                    : JoinPlanner.cheapest(List.of(best, hashAggregate(aggregate, firstRows, ordered)), required);
         }
         Candidate minMaxByIndex = minMaxByIndex(aggregate);
         // A full scan is cheaper only while the table is tiny.
         boolean scansAll = isWholeTable(aggregate.getInput());
         return minMaxByIndex != null && (scansAll || minMaxByIndex.cost() < allRows.cost()) ? minMaxByIndex : allRows;
+    }
+
+    /** Plans the input of DISTINCT, or of one MIN or MAX for each group, as a loose index scan. May return null. */
+    private @Nullable Candidate firstOfEachGroup(Aggregate aggregate) {
+        List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
+        if (calls.size() > 1
+                || !calls.stream().allMatch(AggregatePlanner::isMinOrMax)
+                || !JoinPlanner.isSearchable(aggregate.getInput())) {
+            return null;
+        }
+        boolean max = !calls.isEmpty() && calls.get(0).function() == AggregateFunction.MAX;
+        List<Integer> columns = aggregate.getGroupSet().toList();
+        List<SortKey> order = new ArrayList<>();
+        columns.forEach(column -> order.add(new SortKey(column, max, max)));
+        calls.forEach(call -> order.add(new SortKey(call.arguments().get(0), max, false)));
+        Candidate input = planner.plan(aggregate.getInput(), new RequiredProperties(order, 1));
+        return input.ordered() ? planner.scans().firstOfEachGroup(input.plan(), columns) : null;
+    }
+
+    private static boolean isMinOrMax(AggregateCall call) {
+        return call.filter() == AggregateCall.NO_FILTER
+                && (call.function() == AggregateFunction.MIN || call.function() == AggregateFunction.MAX);
     }
 
     /** Compares a plan that reads all rows with those that stream the groups of a sorted input. */
@@ -147,10 +173,7 @@ final class AggregatePlanner {
         List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
         if (calls.isEmpty()
                 || !JoinPlanner.isSearchable(input)
-                || !calls.stream()
-                        .allMatch(call -> call.filter() == AggregateCall.NO_FILTER
-                                && (call.function() == AggregateFunction.MIN
-                                        || call.function() == AggregateFunction.MAX))) {
+                || !calls.stream().allMatch(AggregatePlanner::isMinOrMax)) {
             return null;
         }
         List<Plan> extremes = new ArrayList<>();

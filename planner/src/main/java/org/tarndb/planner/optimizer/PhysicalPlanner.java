@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.exec.setop.DistinctOn;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -120,6 +121,13 @@ public final class PhysicalPlanner {
             cost += candidate.cost();
         }
         Plan plan = rel.implement(inputs);
+        if (plan instanceof DistinctOn distinct) {
+            Plan sorted = plan(rel.getInput(0), new RequiredProperties(List.of(), 1)).plan();
+            Candidate loose = scans.firstOfEachGroup(sorted, distinct.keys());
+            if (loose != null && loose.cost() < cost) {
+                return new Candidate(rel.implement(List.of(loose.plan())), loose.cost(), !required.hasOrder());
+            }
+        }
         return new Candidate(plan, cost + Math.min(plan.estimatedRows(), inputProperties.rows()), !required.hasOrder());
     }
 

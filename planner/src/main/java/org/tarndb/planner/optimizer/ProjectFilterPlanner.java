@@ -1,5 +1,7 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.type.Casts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -157,7 +159,7 @@ final class ProjectFilterPlanner {
     }
 
     /** Returns the input columns if the plan is a projection of plain column references, otherwise null. */
-    private static @Nullable List<Integer> projectedColumns(Plan plan) {
+    static @Nullable List<Integer> projectedColumns(Plan plan) {
         if (!(plan instanceof org.tarndb.planner.exec.Project project)) {
             return null;
         }
@@ -229,33 +231,35 @@ final class ProjectFilterPlanner {
         if (table == null) {
             return orderBelow(project.getProjects(), order);
         }
-        TableTerms terms = planner.scans().terms(table);
-        List<SortKey> below = new ArrayList<>();
-        for (SortKey key : order) {
-            Expr value = Rexes.toExpr(project.getProjects().get(key.column()));
-            if (value instanceof CastExpr cast
-                    && Collation.of(cast.type()).applyTo(cast.operand().type()).equals(cast.type())) {
-                value = cast.operand(); // COLLATE does not change the order.
-            }
-            int term = terms.term(value);
-            if (term == TableTerms.NONE) {
-                return List.of();
-            }
-            below.add(new SortKey(term, key.descending(), key.nullsFirst()));
-        }
-        return below;
+        return orderBelow(project.getProjects(), order, planner.scans().terms(table));
     }
 
     /** Maps an order to the input of a projection. Returns an empty list if a key is a computed expression. */
     private static List<SortKey> orderBelow(List<RexNode> expressions, List<SortKey> order) {
+        return orderBelow(expressions, order, TableTerms.ofColumns(List.of()));
+    }
+
+    private static List<SortKey> orderBelow(List<RexNode> expressions, List<SortKey> order, TableTerms terms) {
         List<SortKey> below = new ArrayList<>();
         for (SortKey key : order) {
-            if (!(expressions.get(key.column()) instanceof RexInputRef input)) {
+            Expr value = Rexes.toExpr(expressions.get(key.column()));
+            while (terms.term(value) == TableTerms.NONE && value instanceof CastExpr cast && keepsOrder(cast)) {
+                value = cast.operand();
+            }
+            if (terms.term(value) != TableTerms.NONE) {
+                below.add(new SortKey(terms.term(value), key.descending(), key.nullsFirst()));
+            } else if (!(value instanceof Literal)) {
                 return List.of();
             }
-            below.add(new SortKey(input.getIndex(), key.descending(), key.nullsFirst()));
         }
         return below;
+    }
+
+    /** Returns whether a cast only widens the type or applies COLLATE. */
+    private static boolean keepsOrder(CastExpr cast) {
+        SqlType from = cast.operand().type();
+        return Casts.isIdentity(from, cast.type())
+                || Collation.of(cast.type()).applyTo(from).equals(cast.type());
     }
 
     private static Candidate addProjection(

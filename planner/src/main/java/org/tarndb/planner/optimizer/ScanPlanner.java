@@ -210,6 +210,45 @@ final class ScanPlanner {
         }
     }
 
+    /**
+     * Turns a plan into a loose index scan, which returns at least the first row of each group. Returns null unless
+     * the plan only selects columns from an unfiltered scan whose key includes the grouping columns.
+     */
+    @Nullable
+    Candidate firstOfEachGroup(Plan plan, List<Integer> groupColumns) {
+        List<Integer> selected = ProjectFilterPlanner.projectedColumns(plan);
+        if (selected != null) {
+            Candidate input = firstOfEachGroup(
+                    plan.inputs().get(0),
+                    groupColumns.stream().map(selected::get).toList());
+            return input == null
+                    ? null
+                    : new Candidate(ProjectFilterPlanner.selectColumns(input.plan(), selected), input.cost(), true);
+        }
+        if (!(plan instanceof org.tarndb.planner.exec.scan.TableScan scan)
+                || scan.filter() != null
+                || scan.order().merges()) {
+            return null;
+        }
+        IndexDef index = scan.index();
+        List<Integer> key = index == null
+                ? scan.table().primaryKey()
+                : index.columns().stream()
+                        .map(column -> column.isExpression() ? TableColumns.UNUSED : column.ordinal())
+                        .toList();
+        int parts = 0;
+        for (int column : groupColumns) {
+            int part = key.indexOf(scan.columns().get(column));
+            if (part < 0) {
+                return null;
+            }
+            parts = Math.max(parts, part + 1);
+        }
+        double groups = Math.max(1, scan.estimatedRows() / statistics.rowsPerValue(scan.table(), index, parts));
+        double cost = groups * (2 * Cost.SEEK + Cost.FETCH) * Cost.randomAccess(statistics.rows(scan.table()));
+        return new Candidate(scan.withGroupParts(parts, groups), cost, true);
+    }
+
     /** Returns whether an index covers all of the columns. */
     private static boolean covers(TableDef table, IndexDef index, List<Integer> columns) {
         return columns.stream()

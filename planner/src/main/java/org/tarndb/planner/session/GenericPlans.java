@@ -127,7 +127,7 @@ final class GenericPlans {
         if (candidate.matches() < 0) {
             return skipping(-candidate.matches() - 1);
         }
-        if (!isShareable(custom.planned())) {
+        if (!custom.planned().asOfNodes().isEmpty() || !custom.planned().snapshotSources().isEmpty()) {
             return skipping(RETRY_INTERVAL);
         }
         SqlEngine engine = custom.session().engine();
@@ -149,16 +149,6 @@ final class GenericPlans {
             // The statement needs some of its literals.
             return skipping(RETRY_INTERVAL);
         }
-    }
-
-    /** Whether an expression index is usable depends on the literals. */
-    private static boolean isShareable(PlannedStatement planned) {
-        return planned.asOfNodes().isEmpty()
-                && planned.snapshotSources().isEmpty()
-                && planned.sizes().stream()
-                        .flatMap(size -> size.table().indexes().stream())
-                        .flatMap(index -> index.columns().stream())
-                        .allMatch(column -> column.expression() == null);
     }
 
     /** Returns the properties that the generic plan must have in common with a custom plan. */

@@ -7,7 +7,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 
-/** An index scan that fetches the row of each entry. */
+/** An index scan that fetches the row of an entry on demand. */
 final class IndexRowCursor implements RowCursor {
     private static final byte[] NONE = new byte[0];
 
@@ -31,7 +31,7 @@ final class IndexRowCursor implements RowCursor {
             return false;
         }
         key = entries.rowKey();
-        row = requireRow((entries.isOwn() ? changes : rows).get(key), key);
+        row = NONE;
         return true;
     }
 
@@ -58,6 +58,9 @@ final class IndexRowCursor implements RowCursor {
 
     @Override
     public byte[] row() {
+        if (row == NONE) {
+            row = requireRow((entries.isOwn() ? changes : rows).get(key), key);
+        }
         return row;
     }
 }

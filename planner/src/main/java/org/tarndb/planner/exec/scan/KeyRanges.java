@@ -144,7 +144,7 @@ public final class KeyRanges {
     }
 
     /** Returns whether {@code a} sorts before {@code b}. Null is an unbounded end and sorts last. */
-    private static boolean precedes(byte @Nullable [] a, byte @Nullable [] b) {
+    static boolean precedes(byte @Nullable [] a, byte @Nullable [] b) {
         return a != null && (b == null || Arrays.compareUnsigned(a, b) < 0);
     }
 

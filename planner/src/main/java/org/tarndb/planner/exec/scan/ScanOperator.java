@@ -32,6 +32,7 @@ final class ScanOperator implements Operator {
     private final List<OfferedFilter> offered = new ArrayList<>();
     private final ExpressionMemory memory;
     private final int growth;
+    private final long goal;
     private final byte @Nullable [][] stepKeys;
     private final byte[][] stepRows = new byte[MAX_STEP][];
     /** Empty if the decoder does not need keys. */
@@ -52,6 +53,7 @@ final class ScanOperator implements Operator {
         this.ranges = ranges.iterator();
         this.cursors = cursors;
         this.decoder = decoder;
+        this.goal = context.rowGoal();
         this.conditions = filter == null ? List.of() : filter.conjuncts();
         this.memory = new ExpressionMemory(conditions, context);
         this.stepKeys = decoder.needsKeys() ? new byte[MAX_STEP][] : null;
@@ -70,6 +72,22 @@ final class ScanOperator implements Operator {
     @Override
     public void offerFilter(int column, RuntimeFilter filter) {
         offered.add(new OfferedFilter(column, filter));
+    }
+
+    @Override
+    public long skip(long count) {
+        long skipped = 0;
+        while (skipped < count && conditions.isEmpty() && (cursor != null || ranges.hasNext())) {
+            context.cancellation().throwIfCancelled();
+            RowCursor source = cursor == null ? cursors.apply(ranges.next()) : cursor;
+            cursor = source.next() ? source : null;
+            if (cursor != null) {
+                skipped++;
+                context.onRowsRead(1);
+            }
+        }
+        blockRows = skipped > 0 && goal - skipped < blockRows ? (int) Math.max(1, goal - skipped) : blockRows;
+        return skipped;
     }
 
     @Override

@@ -6,10 +6,11 @@ package org.tarndb.planner.exec.scan;
  * @param ignoredParts the number of leading key parts that do not affect the order. The bounds must list their values,
  *     and the scan merges the keys of each combination.
  * @param movesNulls whether NULLs in the next part go to the other end
+ * @param groupParts if positive, the scan may omit all but the first key with each value of this many leading parts
  */
-public record ScanOrder(boolean descending, int ignoredParts, boolean movesNulls) {
-    public static final ScanOrder FORWARD = new ScanOrder(false, 0, false);
-    public static final ScanOrder BACKWARD = new ScanOrder(true, 0, false);
+public record ScanOrder(boolean descending, int ignoredParts, boolean movesNulls, int groupParts) {
+    public static final ScanOrder FORWARD = new ScanOrder(false, 0, false, 0);
+    public static final ScanOrder BACKWARD = new ScanOrder(true, 0, false, 0);
 
     public boolean merges() {
         return ignoredParts > 0 || movesNulls;
@@ -19,6 +20,7 @@ public record ScanOrder(boolean descending, int ignoredParts, boolean movesNulls
     public String toString() {
         return (descending ? " descending" : "")
                 + (ignoredParts > 0 ? " merged after part " + ignoredParts : "")
-                + (movesNulls ? " with nulls moved" : "");
+                + (movesNulls ? " with nulls moved" : "")
++ (groupParts > 0 ? " first of each " + groupParts : "");
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.catalog.IndexEntries;
 import java.util.Objects;
 import java.util.List;
@@ -41,6 +42,12 @@ public record TableScan(
         columns = List.copyOf(columns);
     }
 
+    /** Returns the same scan, but only of the first key with each value of some leading key parts. */
+    public TableScan withGroupParts(int parts, double rows) {
+        ScanOrder loose = new ScanOrder(order.descending(), 0, false, parts);
+        return new TableScan(table, index, indexOnly, columns, bounds, loose, filter, rows);
+    }
+
     @Override
     public List<SqlType> outputTypes() {
         return TableColumns.types(table, columns);
@@ -80,7 +87,9 @@ public record TableScan(
         return new ScanOperator(
                 context,
                 order.descending() ? KeyRanges.reversed(ranges) : ranges,
-                range -> order.merges() ? merge(view, keys) : open(view, range, indexOnly),
+                range -> order.merges()
+                        ? withRows(view, merge(view, keys))
+                        : order.groupParts() > 0 ? withRows(view, firstOfEachGroup(view, range)) : open(view, range, indexOnly),
                 index != null && indexOnly ? new EntryDecoder(table, index, columns) : new RowDecoder(table, columns),
                 filter);
     }
@@ -94,23 +103,62 @@ public record TableScan(
                 : view.scan(index, range, order.descending());
     }
 
-    /** Merges the sections of the bounds. Only the entries that are returned need their rows. */
     private RowCursor merge(TableView view, KeyRanges keys) {
-        RowCursor merged = new MergedCursor(
+        return new MergedCursor(
                 keys.sections(bounds, order), range -> open(view, range, true), order.descending(), order.movesNulls());
+    }
+
+    /** Opens a loose index scan, which seeks to the next group after each key. */
+    private RowCursor firstOfEachGroup(TableView view, KeyRange range) {
+        KeyCodec codec = index == null ? table.keyCodec() : table.indexCodec(index);
+        return new RowCursor() {
+            private RowCursor group = open(view, range, true);
+            private boolean started;
+
+            @Override
+            public boolean next() {
+                if (started) {
+                    byte[] prefix = codec.prefix(key(), order.groupParts());
+                    byte[] next = KeyRange.successorOfPrefix(prefix);
+                    KeyRange rest = order.descending()
+                            ? new KeyRange(range.from(), true, prefix, false)
+                            : new KeyRange(next, true, range.to(), false);
+                    if (order.descending() ? range.from() != null && !KeyRanges.precedes(range.from(), prefix) : !KeyRanges.precedes(next, range.to())) {
+                        return false;
+                    }
+                    group = open(view, rest, true);
+                }
+                started = true;
+                return group.next();
+            }
+
+            @Override
+            public byte[] key() {
+                return group.key();
+            }
+
+            @Override
+            public byte[] row() {
+                return group.row();
+            }
+        };
+    }
+
+    /** Fetches the rows for a cursor over index entries, unless the scan needs only the entries. */
+    private RowCursor withRows(TableView view, RowCursor source) {
         if (index == null || indexOnly) {
-            return merged;
+            return source;
         }
         IndexEntries entries = table.entries(index);
         return new RowCursor() {
             @Override
             public boolean next() {
-                return merged.next();
+                return source.next();
             }
 
             @Override
             public byte[] key() {
-                return entries.rowKey(merged.key());
+                return entries.rowKey(source.key());
             }
 
             @Override

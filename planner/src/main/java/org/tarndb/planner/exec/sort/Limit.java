@@ -94,6 +94,7 @@ public record Limit(
         @Override
         public @Nullable Batch next() {
             while (remaining > 0) {
+                toSkip -= toSkip == 0 ? 0 : input.skip(toSkip);
                 Batch batch = input.next();
                 if (batch == null) {
                     remaining = 0;

@@ -301,7 +301,7 @@ final class SargableMatcher {
         Expr pattern = NormalForm.of(call.arguments().get(1));
         Expr lower = new KeyLimit(kind, false, pattern);
         Expr upper = new KeyLimit(kind, true, pattern);
-        if (pattern instanceof Literal) {
+        if (pattern instanceof Literal literal && literal.value() != null) {
             lower = fold(lower);
             upper = fold(upper);
         }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.optimizer.predicate;
 
+import java.util.Collections;
+import java.util.Set;
 import org.tarndb.storage.catalog.IndexColumn;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -117,6 +119,11 @@ public final class TableTerms {
             return NONE;
         }
         return termsByExpression.getOrDefault(NormalForm.of(node), NONE);
+    }
+
+    /** Returns the normal forms of the indexed expressions. */
+    public Set<Expr> expressions() {
+        return Collections.unmodifiableSet(termsByExpression.keySet());
     }
 
     /** Returns the term number of an index key part. */

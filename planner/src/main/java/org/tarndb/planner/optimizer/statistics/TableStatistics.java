@@ -1,5 +1,7 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Literal;
@@ -46,6 +48,9 @@ import org.tarndb.txn.view.TableView;
 public final class TableStatistics {
     private static final int SAMPLES = 9;
     private static final int ROWS_PER_SAMPLE = 32;
+
+    /** Fewer values than this are counted, because their frequencies are often too skewed for a sample. */
+    private static final int FEW_GROUPS = 64;
 
     /** Up to this size, any plan is fast enough, so counts are not guarded. */
     private static final int SMALL_TABLE_ROWS = 256;
@@ -101,8 +106,21 @@ public final class TableStatistics {
      * unique key makes the other indexes irrelevant.
      */
     public List<KeyAccess> searches(TableDef table, List<Expr> conjuncts) {
-        return searches.computeIfAbsent(Map.entry(table, List.copyOf(conjuncts)), unused -> {
-            ScanConditions conditions = ScanConditions.of(conjuncts, terms(table));
+        Map.Entry<TableDef, List<Expr>> key = Map.entry(table, List.copyOf(conjuncts));
+        List<KeyAccess> known = searches.get(key);
+        if (known == null) {
+            known = findSearches(table, conjuncts);
+            searches.put(key, known);
+        }
+        return known;
+    }
+
+    private List<KeyAccess> findSearches(TableDef table, List<Expr> conjuncts) {
+            ScanConditions conditions = ScanConditions.of(
+                    conjuncts.stream()
+                            .map(conjunct -> matchExpressions(conjunct, terms(table)))
+                            .toList(),
+                    terms(table));
             KeyAccess primary = conditions.access(table, null);
             List<KeyAccess> all = new ArrayList<>(List.of(primary));
             for (IndexDef index : primary.isUniqueLookup() ? List.<IndexDef>of() : table.indexes()) {
@@ -119,7 +137,32 @@ public final class TableStatistics {
                 }
             }
             return all;
-        });
+    }
+
+    /** Replaces a call such as {@code data ->> ?} with the indexed expression that it equals for the current values. */
+    private Expr matchExpressions(Expr expr, TableTerms known) {
+        if (known.expressions().isEmpty()
+                || !Exprs.usesColumns(expr)
+                || !Exprs.contains(expr, ParameterRef.class::isInstance)) {
+            return expr;
+        }
+        for (Expr indexed : known.expressions()) {
+            if (haveSameShape(expr, indexed)
+                    && Boolean.TRUE.equals(guards.decide(
+                            List.of(expr, indexed),
+                            true,
+                            values -> NormalForm.of(Exprs.bindParameters(expr, values))
+                                    .equals(indexed)))) {
+                return indexed;
+            }
+        }
+        return Exprs.mapChildren(expr, child -> matchExpressions(child, known));
+    }
+
+    private static boolean haveSameShape(Expr a, Expr b) {
+        return a.getClass() == b.getClass()
+                && a.type().equals(b.type())
+                && (!(a instanceof Call call) || call.function() == ((Call) b).function());
     }
 
     /** Returns whether some conditions imply others, either for all parameter values or for the current ones. */
@@ -215,16 +258,19 @@ public final class TableStatistics {
         if (column >= table.columns().size() || current.tracksReads()) {
             return OptionalDouble.empty();
         }
-        return OptionalDouble.of(sampledValues.computeIfAbsent(Map.entry(table, column), unused -> {
+        Double estimate = sampledValues.get(Map.entry(table, column));
+        if (estimate == null) {
             Collection<Integer> frequencies = sampleFrequencies(table, column);
             double sampled = frequencies.stream().mapToInt(Integer::intValue).sum();
             double singletons = Collections.frequency(frequencies, 1);
-            return sampled == 0
+            estimate = sampled == 0
                     ? 1
                     : sampled
                             * frequencies.size()
                             / (sampled - singletons + singletons * sampled / Math.max(sampled, rows(table)));
-        }));
+            sampledValues.put(Map.entry(table, column), estimate);
+        }
+        return OptionalDouble.of(estimate);
     }
     /** Returns how often each value occurs in a sample. Hash codes stand in for the values, which may be large. */
     private Collection<Integer> sampleFrequencies(TableDef table, int column) {
@@ -312,7 +358,23 @@ public final class TableStatistics {
                 samples++;
             }
         }
-        return new Sample(samples == 0 ? 1 : samples / inverses, rows(table), largest, largestRows);
+        double entries = entries(table, index);
+        int groups = largestRows * FEW_GROUPS < entries ? FEW_GROUPS : countGroups(table, index, codec, parts);
+        double average = samples == 0 ? 1 : groups < FEW_GROUPS ? entries / groups : samples / inverses;
+        return new Sample(Math.max(1, average), rows(table), largest, largestRows);
+    }
+
+    /** Counts the values of the leading key parts, up to {@link #FEW_GROUPS}. */
+    private int countGroups(TableDef table, @Nullable IndexDef index, KeyCodec codec, int parts) {
+        int groups = 0;
+        for (byte[] from = {}; from != null && groups < FEW_GROUPS; groups++) {
+            byte[] key = firstKey(table, index, new KeyRange(from, true, null, true), false);
+            if (key == null) {
+                break;
+            }
+            from = KeyRange.successorOfPrefix(codec.prefix(key, parts));
+        }
+        return groups;
     }
 
     private byte @Nullable [] firstKey(TableDef table, @Nullable IndexDef index, KeyRange range, boolean descending) {
