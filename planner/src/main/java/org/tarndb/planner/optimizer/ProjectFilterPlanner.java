@@ -1,5 +1,7 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.type.Casts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -79,7 +81,7 @@ final class ProjectFilterPlanner {
         Candidate input = planner.plan(source, new RequiredProperties(required.order(), required.rows() / fraction));
         Expr condition = Logical.and(Rexes.toExpr(conjuncts));
         Plan plan = new Filter(input.plan(), ExprCompiler.compile(condition), Math.min(rows, input.rows()));
-        return new Candidate(plan, input.cost() + input.rows() * Cost.EVALUATE, input.ordered());
+        return new Candidate(plan, input.cost() + input.rowsRead(required.rows() / fraction) * Cost.EVALUATE, input.ordered());
     }
 
     private static boolean canPushThrough(Project project, List<RexNode> conjuncts) {
@@ -107,7 +109,7 @@ final class ProjectFilterPlanner {
         }
 
         CatalogTable table = scan.getTable().unwrapOrThrow(CatalogTable.class);
-        return JoinPlanner.cheapest(planner.scans().plan(scan, table, conjuncts, fields, used, required), required);
+        return planner.scans().plan(scan, table, conjuncts, fields, used, required);
     }
 
     /** Returns the cost of a candidate, plus the cost of sorting if it lacks the required order. */
@@ -141,20 +143,23 @@ final class ProjectFilterPlanner {
         if (source instanceof TableScan scan) {
             return planProjectedScan(project, scan, conjuncts, required);
         }
-        Candidate input = planner.plan(
-                project.getInput(),
-                new RequiredProperties(orderBelow(project.getProjects(), required.order()), required.rows()));
+        Candidate input = planner.plan(project.getInput(), below(required, orderBelow(project.getProjects(), required.order())));
         boolean ordered = satisfiesOrder(project, input, required);
         List<Integer> plainColumns = projectedColumns(input.plan());
         if (plainColumns == null) {
-            return addProjection(project, input, IntUnaryOperator.identity(), ordered);
+            return addProjection(project, input, IntUnaryOperator.identity(), ordered, required);
         }
         Candidate below = new Candidate(input.plan().inputs().get(0), input.cost(), input.ordered());
-        return addProjection(project, below, plainColumns::get, ordered);
+        return addProjection(project, below, plainColumns::get, ordered, required);
+    }
+
+    /** Returns the properties for a projection's input. If it cannot provide the order, a sort reads all of it. */
+    private static RequiredProperties below(RequiredProperties required, List<SortKey> order) {
+        return required.hasOrder() && order.isEmpty() ? RequiredProperties.NONE : required.withOrder(order);
     }
 
     /** Returns the input columns if the plan is a projection of plain column references, otherwise null. */
-    private static @Nullable List<Integer> projectedColumns(Plan plan) {
+    static @Nullable List<Integer> projectedColumns(Plan plan) {
         if (!(plan instanceof org.tarndb.planner.exec.Project project)) {
             return null;
         }
@@ -185,12 +190,12 @@ final class ProjectFilterPlanner {
         List<Integer> scanFields = fields;
         List<SortKey> order = orderOfScan(project, scan, required.order());
         ImmutableBitSet used = Rexes.inputFields(project.getProjects());
-        Candidate input = scan(scan, conjuncts, scanFields, used, new RequiredProperties(order, required.rows()));
+        Candidate input = scan(scan, conjuncts, scanFields, used, below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         if (isIdentity(project.getProjects(), scanFields)) {
             return new Candidate(input.plan(), input.cost(), ordered);
         }
-        return addProjection(project, input, scanFields::indexOf, ordered);
+        return addProjection(project, input, scanFields::indexOf, ordered, required);
     }
 
     /**
@@ -226,41 +231,43 @@ final class ProjectFilterPlanner {
         if (table == null) {
             return orderBelow(project.getProjects(), order);
         }
-        TableTerms terms = planner.scans().terms(table);
-        List<SortKey> below = new ArrayList<>();
-        for (SortKey key : order) {
-            Expr value = Rexes.toExpr(project.getProjects().get(key.column()));
-            if (value instanceof CastExpr cast
-                    && Collation.of(cast.type()).applyTo(cast.operand().type()).equals(cast.type())) {
-                value = cast.operand(); // COLLATE does not change the order.
-            }
-            int term = terms.term(value);
-            if (term == TableTerms.NONE) {
-                return List.of();
-            }
-            below.add(new SortKey(term, key.descending(), key.nullsFirst()));
-        }
-        return below;
+        return orderBelow(project.getProjects(), order, planner.scans().terms(table));
     }
 
     /** Maps an order to the input of a projection. Returns an empty list if a key is a computed expression. */
     private static List<SortKey> orderBelow(List<RexNode> expressions, List<SortKey> order) {
+        return orderBelow(expressions, order, TableTerms.ofColumns(List.of()));
+    }
+
+    private static List<SortKey> orderBelow(List<RexNode> expressions, List<SortKey> order, TableTerms terms) {
         List<SortKey> below = new ArrayList<>();
         for (SortKey key : order) {
-            if (!(expressions.get(key.column()) instanceof RexInputRef input)) {
+            Expr value = Rexes.toExpr(expressions.get(key.column()));
+            while (terms.term(value) == TableTerms.NONE && value instanceof CastExpr cast && keepsOrder(cast)) {
+                value = cast.operand();
+            }
+            if (terms.term(value) != TableTerms.NONE) {
+                below.add(new SortKey(terms.term(value), key.descending(), key.nullsFirst()));
+            } else if (!(value instanceof Literal)) {
                 return List.of();
             }
-            below.add(new SortKey(input.getIndex(), key.descending(), key.nullsFirst()));
         }
         return below;
     }
 
+    /** Returns whether a cast only widens the type or applies COLLATE. */
+    private static boolean keepsOrder(CastExpr cast) {
+        SqlType from = cast.operand().type();
+        return Casts.isIdentity(from, cast.type())
+                || Collation.of(cast.type()).applyTo(from).equals(cast.type());
+    }
+
     private static Candidate addProjection(
-            Project project, Candidate input, IntUnaryOperator columns, boolean ordered) {
+            Project project, Candidate input, IntUnaryOperator columns, boolean ordered, RequiredProperties required) {
         List<Expr> expressions = Rexes.toExpr(project.getProjects(), columns);
         Plan plan = input.plan() instanceof ValuesScan values && values.rows().equals(List.of(List.of()))
                 ? ValuesScan.of(List.of(expressions), Rels.types(project))
                 : org.tarndb.planner.exec.Project.of(input.plan(), expressions);
-        return new Candidate(plan, input.cost() + input.rows() * Cost.EVALUATE, ordered);
+        return new Candidate(plan, input.cost() + input.rowsRead(required.rows()) * Cost.EVALUATE, ordered);
     }
 }

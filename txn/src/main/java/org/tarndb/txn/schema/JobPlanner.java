@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -17,7 +16,6 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
@@ -118,6 +116,8 @@ final class JobPlanner {
             recorder.requireBlocking("The rows of a table that loses its primary key need new row IDs.");
             return null;
         }
+        // Indexes are built in the order of their IDs, and the rekeyed ones must come last.
+        target.foreignKeys().forEach(this::planForeignKey);
         if (newKeys) {
             addTask(target.primaryKeyIndex(), Task.Kind.INDEX, false);
         }
@@ -137,7 +137,6 @@ final class JobPlanner {
         for (IndexDef index : newKeys ? target.indexes() : indexes) {
             stores.put(index.id(), addTask(index, Task.Kind.INDEX, rekeyed));
         }
-        target.foreignKeys().forEach(this::planForeignKey);
         if (tasks.isEmpty() && foreignKeyIds.isEmpty()) {
             return null;
         }
@@ -227,9 +226,7 @@ final class JobPlanner {
 
     private boolean hasNewKeys(IndexDef index) {
         IndexEntries entries = target.entries(index);
-        return (committed.index(index.id()) == null
-                        && !stores.containsKey(index.id())
-                        && !isBuiltAfterCommit(index))
+        return (committed.index(index.id()) == null && !stores.containsKey(index.id()) && !isBuiltAfterCommit(index))
                 || IntStream.range(0, target.columns().size())
                         .anyMatch(ordinal -> isRewritten(target.columnNumber(ordinal)) && entries.usesColumn(ordinal));
     }
