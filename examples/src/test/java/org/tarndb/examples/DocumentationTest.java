@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +119,15 @@ class DocumentationTest {
                 ResultSet plan = statement.executeQuery("EXPLAIN ALTER TABLE orders " + change.group(1));
                 assertTrue(plan.next() && plan.next());
                 assertEquals("  Method: " + change.group(2), plan.getString(1), change.group(1));
+                statement.execute("BEGIN; SET LOCAL online_ddl = require");
+                String state = "";
+                try {
+                    statement.execute("ALTER TABLE orders " + change.group(1));
+                } catch (SQLException e) {
+                    state = e.getSQLState();
+                }
+                statement.execute("ROLLBACK");
+                assertEquals(change.group(2).equals("blocking") ? "0A000" : "", state, change.group(1));
             }
         }
     }

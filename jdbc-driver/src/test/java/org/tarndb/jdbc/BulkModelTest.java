@@ -21,14 +21,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.testkit.Sweep;
 
 /**
- * Runs random bulk statements on a database that spills and escalates after a few dozen rows. The model is an in-memory
- * database, which does neither and runs DELETE in place of TRUNCATE.
+ * Runs random bulk statements on a database that spills and escalates after a few dozen rows, and stores most strings
+ * outside their rows. The model is an in-memory database, which does none of this
+ * and runs DELETE in place of TRUNCATE.
  */
 class BulkModelTest {
     private static final String SCHEMA = """
-        CREATE TABLE p (id int PRIMARY KEY, u int UNIQUE, v int);
+        CREATE TABLE p (id int PRIMARY KEY, u int UNIQUE, v int, s text DEFAULT 'none');
+            CREATE INDEX ON p (length(s), v);
         CREATE INDEX ON p ((id % 7)) INCLUDE (v) WHERE v > 100;
-        CREATE TABLE c (id int PRIMARY KEY, p int REFERENCES p ON UPDATE CASCADE ON DELETE CASCADE, v int);
+        CREATE TABLE c (id int PRIMARY KEY, p int REFERENCES p ON UPDATE CASCADE ON DELETE CASCADE, v int,
+                s text DEFAULT 'child');
         CREATE TABLE d (u int REFERENCES p (u) DEFERRABLE INITIALLY DEFERRED)""";
 
     /** Each # stands for a random number. */
@@ -45,6 +48,10 @@ class BulkModelTest {
             "UPDATE p SET v = v FROM generate_series(1, 2) g",
             "UPDATE p SET v = 1000 / (id - 2 * #)",
             "UPDATE p SET v = # WHERE u > #",
+            "UPDATE p SET s = repeat('x', id % 7) || v WHERE id % 3 <> # % 3",
+            "UPDATE c SET s = nullif(s || id, s || #)",
+            "ALTER TABLE c ALTER s TYPE text USING s || '.'",
+            "CREATE UNIQUE INDEX i ON c (s, id)",
             "UPDATE c SET id = -id, v = v + 1",
             "DELETE FROM p WHERE id > #",
             "DELETE FROM p WHERE id = #",
@@ -70,7 +77,7 @@ class BulkModelTest {
         for (int seed = 0; seed < Sweep.count(1, 2); seed++) {
             try (Connection model = DriverManager.getConnection("jdbc:tarn:mem:;default_engine=memory");
                     Connection actual = DriverManager.getConnection("jdbc:tarn:" + directory.resolve("db" + seed)
-                            + ";sync=off;default_engine=lsm;memtable_size=32KB;memory_limit=1MB")) {
+                            + ";sync=off;default_engine=lsm;memtable_size=32KB;memory_limit=1MB;large_value_size=4B")) {
                 assertEquals("0", run(model, SCHEMA));
                 run(actual, SCHEMA);
                 Random random = new Random(seed);

@@ -22,8 +22,6 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.backup.Archiver;
@@ -62,9 +60,9 @@ final class BackupFixture implements AutoCloseable {
             DatabaseOptions options,
             NavigableMap<Long, Map<Long, Object>> history) {
         this.files = TestDatabase.withTemporaryDirectory(files);
-        this.options = options.withExternalAccess(ALL);
+        this.options = TestDatabase.withLargeValues(options).withExternalAccess(ALL);
         this.random = new Random(seed);
-        this.db = TestDatabase.onFiles(seed, files, this.options, JobOptions.DEFAULT, name -> false);
+        this.db = TestDatabase.onFiles(seed, files, this.options, JobOptions.DEFAULT, name -> false, TestDatabase.WITH_LARGE_VALUES);
         this.history = new TreeMap<>(history.headMap(csn(), true));
     }
 
@@ -200,16 +198,9 @@ final class BackupFixture implements AutoCloseable {
         try (RecoveredDatabase opened = RecoveredDatabase.open(files.env(6), directory, StorageOptions.defaults())) {
             DatabaseVersion version = opened.recovered().state().version();
             TableDef table = version.catalog().table(TestDatabase.T);
-            Map<Long, Object> rows = new TreeMap<>();
-            if (table != null) {
-                Cursor<byte[]> cursor =
-                        Objects.requireNonNull(version.table(table.id())).rows().cursor(KeyRange.all());
-                while (cursor.next()) {
-                    Object[] values = table.layout().decode(cursor.value());
-                    rows.put((Long) values[0], values[1]);
-                }
-            }
-            return rows;
+            return table == null
+                    ? Map.of()
+                    : TestDatabase.decode(table, Objects.requireNonNull(version.table(table.id())));
         }
     }
 

@@ -81,11 +81,7 @@ class BuildInterruptionTest {
     private TestDatabase open(boolean held) {
 
         return TestDatabase.onFiles(
-                1,
-                files,
-                DatabaseOptions.defaults(),
-                JobOptions.DEFAULT,
-                name -> held && name.startsWith("tarn-build"));
+                1, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> held && name.startsWith("tarn-job"));
     }
 
     static List<Arguments> cases() {
@@ -221,7 +217,7 @@ class BuildInterruptionTest {
         Actor thread = thread(db);
         boolean[] stopped = {false};
         db.onClock = () -> {
-            if (Thread.currentThread().getName().startsWith("tarn-build")
+            if (Thread.currentThread().getName().startsWith("tarn-job")
                     && !stopped[0]
                     && condition.test(build.status())) {
                 stopped[0] = true;
@@ -262,7 +258,7 @@ class BuildInterruptionTest {
     }
 
     private static Actor thread(TestDatabase db) {
-        return db.scheduler.background("tarn-build");
+        return db.scheduler.background("tarn-job");
     }
 
     // Applying the event

@@ -55,6 +55,7 @@ import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.snapshot.RetentionPolicy;
@@ -164,7 +165,7 @@ class BuildMixedWorkloadTest {
                     files,
                     TestStorage.forSeed(seed).options().withLockTimeout(Duration.ofDays(1)),
                     JobOptions.DEFAULT.withStepRows(2));
-            db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+            db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
             for (int i = 0; i < WRITERS; i++) {
                 sessions.add(new Session("W" + i));
             }
@@ -447,9 +448,9 @@ class BuildMixedWorkloadTest {
                     mayBeCanceled = true;
                     build.cancel("scheduled event");
                 } else if (choice <= 2) {
-                    build.pause();
+                    JobPauses.pause(build);
                 } else if (choice <= 5) {
-                    build.resume();
+                    JobPauses.resume(build);
                 } else {
                     run();
                 }
@@ -458,12 +459,12 @@ class BuildMixedWorkloadTest {
             /** Advances time by a second and runs the build thread until it blocks. */
             private void run() {
                 db.scheduler.advance(Duration.ofSeconds(1).toNanos());
-                db.scheduler.background("tarn-build-" + name.name()).proceed();
+                db.scheduler.background("tarn-job-" + name.name()).proceed();
             }
 
             void resume() {
                 if (isRunning()) {
-                    start.result().resume();
+                    JobPauses.resume(start.result());
                     run();
                 }
             }

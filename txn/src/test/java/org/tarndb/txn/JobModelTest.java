@@ -38,10 +38,10 @@ import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
-import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.statement.RowCheck;
@@ -141,7 +141,10 @@ class JobModelTest {
             this.rowsPerWriter = random.nextInt(6) == 0 ? 40 : 4;
             this.options = JobOptions.DEFAULT.withStepRows(rowsPerWriter / 4 * (2 + random.nextInt(6)));
             // A rate limit lets writers commit in the middle of a step.
-            this.settings = JobSettings.DEFAULT.withMaxRowsPerSecond(random.nextBoolean() ? 0 : 5L * rowsPerWriter);
+            // With little memory, the indexes take turns in a shared scan.
+            this.settings = JobSettings.DEFAULT
+                    .withMaxRowsPerSecond(random.nextBoolean() ? 0 : 5L * rowsPerWriter)
+                    .withMemoryBytes(seed % 4 == 0 ? 1 << 20 : 0);
             this.ending = random.nextBoolean() ? Ending.ONLINE : pick(List.of(Ending.values()));
             Set<Alteration> picked = new TreeSet<>();
             for (int i = random.nextInt(3); i >= 0; i--) {
@@ -188,23 +191,7 @@ class JobModelTest {
         }
 
         private void load() {
-            db.run("load", () -> {
-                Transaction transaction = db.begin();
-                transaction.execute("CREATE", Cancellation.never(), scope -> {
-                    TableDef parent = scope.schema()
-                            .createTable(new TableSpec(
-                                    Alteration.PARENT,
-                                    List.of(Alteration.column("K", false)),
-                                    List.of(0),
-                                    "P_PKEY",
-                                    List.of()));
-                    for (long key = 0; key < Alteration.B_LIMIT; key++) {
-                        scope.rows().insert(parent, parent.layout().encode(new Object[] {key}));
-                    }
-                    return 0;
-                });
-                transaction.commit();
-            });
+            Alteration.createParent(db, Alteration.B_LIMIT);
             List<Object[]> rows = new ArrayList<>();
             long badId = random.nextInt(4) == 0 ? random.nextInt(WRITERS * rowsPerWriter) : -1;
             for (int i = 0; i < WRITERS; i++) {
@@ -253,9 +240,9 @@ class JobModelTest {
                     db.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(20));
                 }
                 if (job != null && random.nextInt(60) == 0) {
-                    job.pause();
+                    JobPauses.pause(job);
                 } else if (job != null && random.nextInt(10) == 0) {
-                    job.resume();
+                    JobPauses.resume(job);
                 }
                 if (job != null && ending == Ending.CANCEL && random.nextInt(80) == 0) {
                     job.cancel("the test says so");

@@ -26,6 +26,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobPauses;
 
 /** Explores thread interleavings of starting, pausing and canceling builds while a writer commits. */
 @Tag(Interleavings.TAG)
@@ -167,8 +168,8 @@ class JobsInterleavingTest {
             try (Fixture fixture = new Fixture()) {
                 Job build = fixture.start();
                 inParallel(() -> assertTrue(awaitSuccess(build)), () -> {
-                    build.pause();
-                    build.resume();
+                    JobPauses.pause(build);
+                    JobPauses.resume(build);
                 });
                 fixture.assertSound(3);
             }

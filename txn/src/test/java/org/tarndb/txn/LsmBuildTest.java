@@ -31,6 +31,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.JobWait;
@@ -51,7 +52,7 @@ class LsmBuildTest {
     private TestDatabase open() {
         DatabaseOptions options =
                 DatabaseOptions.defaults().withStorage(new StorageOptions(engine, MEMTABLE_BYTES, 64 << 10));
-        return TestDatabase.onFiles(1, files, options, STEPS, name -> name.startsWith("tarn-build"));
+        return TestDatabase.onFiles(1, files, options, STEPS, name -> name.startsWith("tarn-job"));
     }
 
     @AfterEach
@@ -94,7 +95,7 @@ class LsmBuildTest {
 
     private JobStatus runBuild() {
         Job build = build();
-        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn-job").release();
         db.scheduler.runUntilIdle();
         return build.status();
     }
@@ -112,7 +113,7 @@ class LsmBuildTest {
         Job build = db.startBuild("I", true);
         db.onClock = () -> {
             if (entries().entries().size() == 2 * STEP_ROWS) {
-                build.pause();
+                JobPauses.pause(build);
             }
         };
         assertEquals(JobPhase.PAUSED, runBuild().phase());
@@ -229,7 +230,7 @@ class LsmBuildTest {
                 files,
                 DatabaseOptions.defaults().withStorage(new StorageOptions(engine, 16 << 20, 0)),
                 STEPS,
-                name -> name.startsWith("tarn-build"));
+                name -> name.startsWith("tarn-job"));
         load();
         Transaction early = db.begin();
         LongStream.range(0, ROWS).forEach(a -> db.insert(early, ROWS + a, a));
@@ -293,7 +294,7 @@ class LsmBuildTest {
         LongStream.range(0, ROWS).forEach(a -> db.insert(early, -1 - a, a == 77 ? 5 : -1 - a));
         runBuild();
         assertRejected(early::commit);
-        build().pause();
+        JobPauses.pause(build());
         db.scheduler.runUntilIdle();
 
         LongStream.range(0, ROWS).filter(b -> b % 7 == 0).forEach(this::assertInsertRejected);
@@ -304,7 +305,7 @@ class LsmBuildTest {
             db.insert(transaction, -2, 2_001L * 7_919 % ROWS);
         });
 
-        build().resume();
+        JobPauses.resume(build());
         db.run("limit", () -> build().alter(settings -> settings.withMaxRowsPerSecond(0), Cancellation.never()));
         db.scheduler.runUntilIdle();
         assertEquals(ROWS + 1, db.entries("I").size());
@@ -344,7 +345,7 @@ class LsmBuildTest {
         db.close();
         DatabaseOptions options = DatabaseOptions.defaults().withStorage(new StorageOptions(engine, 4 << 10, 0));
         db = TestDatabase.onFiles(
-                1, files.kill(), options, STEPS.withStepRows(100), name -> name.startsWith("tarn-build"));
+                1, files.kill(), options, STEPS.withStepRows(100), name -> name.startsWith("tarn-job"));
         db.startBuild("I", false);
         Actor checkpointer = db.scheduler.background("tarn-checkpoint");
         checkpointer.hold();
@@ -365,7 +366,7 @@ class LsmBuildTest {
         load();
         db.close();
         db = TestDatabase.onFiles(
-                1, files.kill(), DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> name.startsWith("tarn-build"));
+                1, files.kill(), DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> name.startsWith("tarn-job"));
         Job build = db.startBuild("I", false);
         db.run("limit", () -> build.alter(settings -> settings.withMaxRowsPerSecond(1_200), Cancellation.never()));
         runBuild();

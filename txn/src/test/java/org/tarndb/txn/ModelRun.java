@@ -33,7 +33,7 @@ final class ModelRun {
     private static final int TRANSACTIONS = 4;
     private static final int KEYS = 6;
     private static final Predicate<String> HELD_THREADS =
-            name -> name.startsWith("tarn-build") || name.startsWith("tarn journal") || name.equals("tarn-checkpoint");
+            name -> name.startsWith("tarn-job") || name.startsWith("tarn journal") || name.equals("tarn-checkpoint");
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
     private static final List<SyncPolicy> POLICIES =
             List.of(SyncPolicy.SYNC, SyncPolicy.SYNC, SyncPolicy.OFF, SyncPolicy.interval(LOCK_TIMEOUT.toNanos() / 2));
@@ -93,16 +93,15 @@ final class ModelRun {
     private TestDatabase open() {
 
         // A small journal limit triggers automatic checkpoints.
-        DatabaseOptions options = TestStorage.forSeed(seed)
-                .options()
+        DatabaseOptions options = TestDatabase.withLargeValues(TestStorage.forSeed(seed).options())
                 .withSync(policy)
                 .withLockTimeout(LOCK_TIMEOUT)
                 .withCheckpointJournalBytes(2_000);
 
         if (onFiles) {
-            return TestDatabase.onYieldingFiles(random.nextLong(), files, options, buildOptions, HELD_THREADS);
+            return TestDatabase.onYieldingFiles(random.nextLong(), files, options, buildOptions, HELD_THREADS, TestDatabase.WITH_LARGE_VALUES);
         }
-        TestDatabase opened = new TestDatabase(random.nextLong(), options, buildOptions);
+        TestDatabase opened = new TestDatabase(random.nextLong(), options, buildOptions, TestDatabase.WITH_LARGE_VALUES);
         opened.scheduler.holdFutureActors(HELD_THREADS);
         return opened;
     }

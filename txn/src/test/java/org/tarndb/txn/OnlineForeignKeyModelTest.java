@@ -14,7 +14,6 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.ReferentialAction;
@@ -185,8 +184,7 @@ class OnlineForeignKeyModelTest {
         private final Set<Long> everMissing = new HashSet<>();
 
         private boolean enforced(DatabaseVersion version) {
-            ForeignKeyDef def = build.key(version);
-            return def != null && def.isEnforced();
+            return build.key(version) != null;
         }
 
         /** Returns the referenced keys that have no parent row. */

@@ -175,7 +175,7 @@ class SalvageTest {
         try (BackupFixture source = new BackupFixture(1, TestStorage.MEMORY.options())) {
             long before = source.csn();
             source.db.insert(LongStream.range(0, 15_000)
-                    .mapToObj(a -> new Object[] {a, a})
+                    .mapToObj(a -> new Object[] {a, 8 * a, null})
                     .toList());
             for (boolean damaged : new boolean[] {false, true}) {
                 SimulatedFileSystem image = source.files.kill();

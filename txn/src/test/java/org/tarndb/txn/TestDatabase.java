@@ -53,6 +53,12 @@ public final class TestDatabase implements AutoCloseable {
     public static final ObjectName T = new ObjectName("public", "T");
     private static final ColumnDef INTEGER_B = new ColumnDef("B", SqlType.INTEGER, true, null);
 
+    /** The threshold at which most values of {@link #WITH_LARGE_VALUES} are stored outside their rows. */
+    private static final int LARGE_VALUE_BYTES = 8;
+
+    /** Table T with a third column, whose value {@link #row} derives from the others and {@link #decode} verifies. */
+    public static final TableSpec WITH_LARGE_VALUES = table(INTEGER_B, new ColumnDef("LARGE", SqlType.TEXT, true, null));
+
     public final DeterministicScheduler scheduler;
     public final ControlledJournal journal = new ControlledJournal();
     public final Database database;
@@ -237,7 +243,27 @@ public final class TestDatabase implements AutoCloseable {
     }
 
     public byte[] row(long a, @Nullable Long b) {
-        return table().layout().encode(new Object[] {a, b});
+        return table().layout().encode(new Object[] {a, b, largeValue(a, b)});
+    }
+
+    /** Returns a value that is null, small or large. An update of B changes it in about half of the cases. */
+    private static @Nullable String largeValue(long a, @Nullable Long b) {
+        long kind = b == null ? 0 : Math.floorMod(b, 8);
+        return kind == 0 ? null : kind == 1 ? "small" : "large value " + kind / 5 + " of row " + a;
+    }
+
+    /** Returns the rows of a definition of table T as a map from A to B. */
+    static Map<Long, Object> decode(TableDef table, TableVersion data) {
+        Map<Long, Object> rows = new TreeMap<>();
+        int large = table.ordinalOf("LARGE");
+        for (Cursor<byte[]> cursor = data.rows(table, column -> true).cursor(KeyRange.all()); cursor.next(); ) {
+            Object[] values = table.layout().decode(cursor.value());
+            rows.put((Long) values[0], values[1] == null ? "NULL" : values[1]);
+            if (large >= 0) {
+                assertEquals(largeValue((Long) values[0], (Long) values[1]), values[large]);
+            }
+        }
+        return rows;
     }
 
     public byte[] key(long a) {
@@ -307,16 +333,8 @@ public final class TestDatabase implements AutoCloseable {
     }
 
     public Map<Long, Object> rows(DatabaseVersion version) {
-        Map<Long, Object> rows = new TreeMap<>();
-        TableVersion table = version.table(table().id());
-        if (table != null) {
-            Cursor<byte[]> cursor = table.rows().cursor(KeyRange.all());
-            while (cursor.next()) {
-                Object[] values = table().layout().decode(cursor.value());
-                rows.put((Long) values[0], values[1] == null ? "NULL" : values[1]);
-            }
-        }
-        return rows;
+        TableVersion data = version.table(table().id());
+        return data == null ? new TreeMap<>() : decode(table(), data);
     }
 
     /** Returns the confirmed entries of an index, each formatted as "(b, a)". */
@@ -379,5 +397,10 @@ public final class TestDatabase implements AutoCloseable {
         return options.storage().memtableBytes() > 0
                 ? options
                 : options.withStorage(options.storage().withMemtableBytes(64 << 20));
+    }
+
+    /** Returns options with the threshold for {@link #WITH_LARGE_VALUES}. */
+    static DatabaseOptions withLargeValues(DatabaseOptions options) {
+        return options.withStorage(options.storage().withLargeValueBytes(LARGE_VALUE_BYTES));
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.exec.setop.DistinctOn;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,10 +34,14 @@ import org.tarndb.storage.error.Cancellation;
  * Management System", SIGMOD 1979. Each instance plans one statement and is not thread-safe.
  */
 public final class PhysicalPlanner {
+    /** A merge keeps all of its inputs open. */
+    private static final int MAX_MERGED_INPUTS = 64;
+
     private final RowEstimator estimator;
     private final ScanPlanner scans;
     private final SnapshotPlanner snapshots;
     private final ProjectFilterPlanner projections;
+    private final LookupPlanner lookups;
     private final JoinPlanner joins;
     private final AggregatePlanner aggregates;
     private final SortPlanner sorts;
@@ -50,7 +55,8 @@ public final class PhysicalPlanner {
         this.scans = new ScanPlanner(statistics, estimator, allowedPaths);
         this.snapshots = new SnapshotPlanner(estimator);
         this.projections = new ProjectFilterPlanner(this);
-        this.joins = new JoinPlanner(this);
+        this.lookups = new LookupPlanner(this, cancellation);
+        this.joins = new JoinPlanner(this, lookups);
         this.aggregates = new AggregatePlanner(this);
         this.sorts = new SortPlanner(this);
         this.cancellation = cancellation;
@@ -63,6 +69,10 @@ public final class PhysicalPlanner {
 
     RowEstimator estimator() {
         return estimator;
+    }
+
+    ProjectFilterPlanner projections() {
+        return projections;
     }
 
     ScanPlanner scans() {
@@ -89,7 +99,7 @@ public final class PhysicalPlanner {
 
     private Candidate choose(RelNode rel, RequiredProperties required) {
         if (rel instanceof Project || rel instanceof Filter || rel instanceof TableScan) {
-            return projections.plan(rel, required);
+            return lookups.withHashTable(rel, required, projections.plan(rel, required));
         }
         if (rel instanceof Join join) {
             return joins.planJoin(join, required);
@@ -117,6 +127,13 @@ public final class PhysicalPlanner {
             cost += candidate.cost();
         }
         Plan plan = rel.implement(inputs);
+        if (plan instanceof DistinctOn distinct) {
+            Plan sorted = plan(rel.getInput(0), new RequiredProperties(List.of(), 1)).plan();
+            Candidate loose = scans.firstOfEachGroup(sorted, distinct.keys());
+            if (loose != null && loose.cost() < cost) {
+                return new Candidate(rel.implement(List.of(loose.plan())), loose.cost(), !required.hasOrder());
+            }
+        }
         return new Candidate(plan, cost + Math.min(plan.estimatedRows(), inputProperties.rows()), !required.hasOrder());
     }
 
@@ -135,7 +152,14 @@ public final class PhysicalPlanner {
         }
         boolean ordered = !required.hasOrder();
         if (all) {
-            return new Candidate(unionAll(inputs), cost, ordered);
+            Candidate concatenated = new Candidate(unionAll(inputs), cost, ordered);
+            if (ordered || required.rows() >= rows || inputs.size() > MAX_MERGED_INPUTS) {
+                return concatenated;
+            }
+            List<Candidate> sorted = setOp.getInputs().stream()
+                    .map(input -> sorts.inOrder(input, required))
+                    .toList();
+            return JoinPlanner.cheapest(List.of(concatenated, SortPlanner.merge(sorted, required)), required);
         }
         SetKind kind = setOp instanceof Union
                 ? SetKind.UNION

@@ -289,6 +289,25 @@ public final class TableDef implements SchemaObject {
         return schemas.columns().get(ordinal).id();
     }
 
+    /** Returns the ordinal of the column with an {@linkplain #columnId ID}, or -1. */
+    public int ordinalOfId(int columnId) {
+        int ordinal = columns.size() - 1;
+        while (ordinal >= 0 && columnId(ordinal) != columnId) {
+            ordinal--;
+        }
+        return ordinal;
+    }
+
+    /** Returns whether a column is part of the primary key, of a foreign key or of the key of a unique index. */
+    public boolean isKeyColumn(int ordinal) {
+        return primaryKey.contains(ordinal)
+                || foreignKeys.stream().anyMatch(key -> key.columns().contains(ordinal))
+                || indexes.stream()
+                        .filter(IndexDef::unique)
+                        .flatMap(index -> index.columns().stream())
+                        .anyMatch(column -> column.ordinal() == ordinal);
+    }
+
     /** Returns the highest column ID ever assigned in this table, or -1 if there is none. */
     public int lastColumnId() {
         return schemas.lastColumnId();
@@ -520,15 +539,6 @@ public final class TableDef implements SchemaObject {
         return toBuilder()
                 .foreignKeys(foreignKey(key.id()) == null ? with(foreignKeys, key) : changed)
                 .build();
-    }
-
-    /** Returns a copy in which the index is active and foreign keys that were waiting for it are enforced. */
-    TableDef withActivatedIndex(IndexDef index) {
-        List<ForeignKeyDef> keys = new ArrayList<>(foreignKeys);
-        keys.replaceAll(key -> key.supportingIndexId() == index.id() && !key.isEnforced()
-                ? key.withState(ForeignKeyState.VALIDATING)
-                : key);
-        return withIndex(index.asActive()).toBuilder().foreignKeys(keys).build();
     }
 
     /** Returns the index that is being built to replace the specified index, or null. */

@@ -208,11 +208,13 @@ final class ChangesPreparation implements Preparation {
                 TableDef table = catalog.table(allRows.tableId(i));
                 IndexDef index = table == null ? null : table.index(indexId);
                 if (table != null && index != null) {
+                    IndexEntries entries = table.entries(index);
+                    TableVersion data = allRows.baseIn(tip, table.id());
                     checkHints(
                             hints,
-                            table.entries(index),
-                            allRows.baseIn(tip, table.id()).rows(),
-                            allRows.changes(i));
+                            entries,
+                            data.rows(entries),
+                            data.largeValues().attach(table, allRows.changes(i), entries::reads));
                 }
             }
         });
@@ -241,7 +243,7 @@ final class ChangesPreparation implements Preparation {
 
     @Override
     public DatabaseVersion applyTo(DatabaseVersion tip) {
-        requireNoLateForeignKeys(tip);
+        requireNoMissedRegistration(tip);
         validate(tip);
         DatabaseVersion version = applyHeapChanges(tip);
         for (int i = 0; i < spilled.size(); i++) {
@@ -272,12 +274,13 @@ final class ChangesPreparation implements Preparation {
         return rebased;
     }
 
-    private void requireNoLateForeignKeys(DatabaseVersion tip) {
+    private void requireNoMissedRegistration(DatabaseVersion tip) {
         Catalog checked = checkedCatalog;
         if (checked != null
                 && checked != tip.catalog()
-                && !LateForeignKeys.between(checked, tip.catalog(), allRows).isEmpty()) {
-            throw new LateForeignKeys.AddedException();
+                && !ConcurrentRegistrations.between(checked, tip.catalog(), allRows)
+                        .isEmpty()) {
+            throw new ConcurrentRegistrations.MissedException();
         }
     }
 

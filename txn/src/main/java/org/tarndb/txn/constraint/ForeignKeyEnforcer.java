@@ -107,10 +107,6 @@ public final class ForeignKeyEnforcer {
 
     private void trackReferences(TableDef table, byte @Nullable [] rowKey, byte @Nullable [] oldRow, byte[] newRow) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
-            // Rejecting an orphan needs no supporting index, and keeps it from failing the job that builds one.
-            if (!foreignKey.isEnforced() && foreignKey.deferrable()) {
-                continue;
-            }
             ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
             boolean notValid = foreignKey.state() == ForeignKeyState.NOT_VALID;
             // As in PostgreSQL, only a transaction's first update of a row can keep a missing reference.
@@ -139,9 +135,6 @@ public final class ForeignKeyEnforcer {
 
     private void trackKeyRemoval(TableDef table, byte[] rowKey, byte[] oldRow, byte @Nullable [] newRow) {
         for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
-            if (!reference.key().isEnforced()) {
-                continue;
-            }
             ForeignKeyMapping mapping = mapping(reference);
             byte[] key = mapping.keyOf(oldRow);
             if (key == null || (newRow != null && keepsKey(mapping, key, oldRow, newRow))) {
@@ -252,7 +245,7 @@ public final class ForeignKeyEnforcer {
         for (int i = 0; i < writeSet.tableCount(); i++) {
             TableDef table = catalog.table(writeSet.tableId(i));
             if (table != null) {
-                collect(catalog, table, writeSet, key -> key.isEnforced() && filter.test(key));
+                collect(catalog, table, writeSet, filter);
             }
         }
     }
@@ -314,7 +307,7 @@ public final class ForeignKeyEnforcer {
         SortedStore before = mapping.key().isActive() ? SortedStore.empty() : keysBefore(mapping, changed);
         Cursor<byte[]> rows = changed.cursor(KeyRange.all());
         while (rows.next()) {
-            byte[] key = rows.value() == WriteSet.DELETED ? null : mapping.referencedBy(rows.value());
+            byte[] key = rows.value() == WriteSet.DELETED ? null : mapping.referencedBy(statement.values().attachKeys(mapping.referencing(), rows.value()));
             if (key != null && before.get(key) == null) {
                 addCheck(addedReferences, mapping, key);
             }
@@ -326,7 +319,7 @@ public final class ForeignKeyEnforcer {
         StoreEditor keys = SortedStore.empty().edit();
         DatabaseVersion tip = statement.tip();
         for (Cursor<byte[]> rows = changed.cursor(KeyRange.all()); rows.next(); ) {
-            byte[] oldRow = statement.rowIn(tip, mapping.referencing(), rows.key());
+            byte[] oldRow = statement.keyedRowIn(tip, mapping.referencing(), rows.key());
             byte[] key = oldRow == null ? null : mapping.existingReference(oldRow);
             if (key != null) {
                 keys.put(key, SortedStore.NO_VALUE);
@@ -360,8 +353,8 @@ public final class ForeignKeyEnforcer {
         Cursor<byte[]> rows = writeSet.changesOf(tableId).cursor(KeyRange.all());
         while (rows.next()) {
             byte[] oldRow = before.rows().get(rows.key());
-            byte[] oldKey = oldRow == null ? null : mappingBefore.keyOf(oldRow);
-            byte[] newKey = rows.value() == WriteSet.DELETED ? null : mapping.keyOf(rows.value());
+            byte[] oldKey = oldRow == null ? null : mappingBefore.keyOf(statement.values().attachKeys(mappingBefore.referenced(), oldRow));
+            byte[] newKey = rows.value() == WriteSet.DELETED ? null : mapping.keyOf(statement.values().attachKeys(mapping.referenced(), rows.value()));
             if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
                 // The row may have been updated before an online build made its columns a key.
                 statement.lockKey(mapping.referenced(), LockKey.row(tableId, rows.key()), LockMode.KEY_WRITE);

@@ -3,10 +3,15 @@ package org.tarndb.txn.constraint;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.IndexSpec;
 
 /**
@@ -28,6 +33,27 @@ public final class SupportingIndex {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /**
+     * Returns the changes that register a foreign key for validation by a job.
+     *
+     * @param key the key, with an unused ID for its supporting index in case the table has no suitable one
+     * @param options the settings for the build of that index
+     */
+    public static List<CatalogChange> register(TableDef table, ForeignKeyDef key, SortedMap<String, String> options) {
+        ForeignKeyDef registered = key.withState(ForeignKeyState.VALIDATING);
+        OptionalLong existing = find(table, key.columns());
+        if (existing.isPresent()) {
+            return List.of(
+                    new CatalogChange.AddForeignKey(table.id(), registered.withSupportingIndex(existing.getAsLong())));
+        }
+        IndexShape shape = spec(key.name(), key.columns()).shape();
+        IndexDef index =
+                new IndexDef(key.supportingIndexId(), key.name(), table.id(), shape, true, IndexState.BUILDING);
+        return List.of(
+                new CatalogChange.CreateIndex(index.withOptions(options)),
+                new CatalogChange.AddForeignKey(table.id(), registered));
     }
 
     /** Returns the specification of a new supporting index, named after its foreign key. */

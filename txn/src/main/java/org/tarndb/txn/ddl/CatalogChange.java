@@ -1,5 +1,6 @@
 package org.tarndb.txn.ddl;
 
+import org.tarndb.storage.store.SortedStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -190,9 +191,17 @@ public sealed interface CatalogChange {
         }
     }
 
-    /** Creates an active index, or registers an index for an online build. */
+    /**
+     * Creates an active index, or registers an index for an online build.
+     *
+     * @param background whether each node builds the entries of an active index after the commit, as followers do
+     */
     @Stored(11)
-    record CreateIndex(@Stored(1) IndexDef index) implements CatalogChange {
+    record CreateIndex(@Stored(1) IndexDef index, @Stored(2) boolean background) implements CatalogChange {
+        public CreateIndex(IndexDef index) {
+            this(index, false);
+        }
+
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withIndex(index);
@@ -443,6 +452,9 @@ public sealed interface CatalogChange {
                                 + before.rows().size());
                     }
                     after = after.withRows(task.entries());
+                    for (int columnId : lastJobIn(table).conversion().rewrittenColumnIds()) {
+                        after = after.withLargeValues(after.largeValues().with(columnId, SortedStore.empty()));
+                    }
                 } else if (task.isComplete()) {
                     after = after.withIndex(new IndexVersion(store.getKey(), task.entries(), BuildCursor.END));
                 } else {

@@ -1,7 +1,7 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.txn.view.TableView;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +26,7 @@ import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.lock.LockKey;
@@ -76,13 +77,13 @@ public final class ConstraintEditor {
     }
 
     private void checkRows(DatabaseVersion version, TableDef table, RowCheck condition) {
-        RowCursor rows = new VersionReadView(
+        TableView view = new VersionReadView(
                         version, statement.catalog(), transaction.changes().writeSet(), transaction.writeSetIndexes())
-                .table(table)
-                .scan(KeyRange.all(), false);
+                .table(table);
+        RowCursor rows = view.scan(KeyRange.all(), false);
         while (rows.next()) {
             statement.throwIfCancelled();
-            condition.check(rows.key(), rows.row());
+            condition.check(rows.key(), view.largeValues().attach(table, rows.row(), condition::reads));
         }
     }
 
@@ -116,19 +117,9 @@ public final class ConstraintEditor {
             statement.requireUnaltered(referenced.table());
             referenced = ReferencedKey.find(statement.catalog(), table, spec);
         }
-        long supportingIndex = supportingIndex(table, spec.name(), referenced.columns());
-        ForeignKeyDef key = new ForeignKeyDef(
-                schema.nextId(),
-                spec.name(),
-                referenced.columns(),
-                referenced.table().id(),
-                referenced.indexId(),
-                spec.onDelete(),
-                spec.onUpdate(),
-                spec.deferrable(),
-                spec.initiallyDeferred(),
-                supportingIndex,
-                state);
+        long supportingIndex = supportingIndex(table, spec.name(), referenced.columns(), state);
+        ForeignKeyDef key =
+                referenced.define(schema.nextId(), spec, supportingIndex).withState(state);
         if (key.isValidated()) {
             schema.defers(table, DdlPlan.Work.Kind.FOREIGN_KEY, key.name());
         }
@@ -236,13 +227,21 @@ public final class ConstraintEditor {
     }
 
     /** Returns the ID of an index that starts with the columns, creating one if necessary. */
-    private long supportingIndex(TableDef table, String name, List<Integer> columns) {
-        OptionalLong found = SupportingIndex.find(table, columns);
-        return found.isPresent()
-                ? found.getAsLong()
-                : schema.indexes()
-                        .createIndex(table, SupportingIndex.spec(name, columns))
-                        .id();
+    private long supportingIndex(TableDef table, String name, List<Integer> columns, ForeignKeyState state) {
+        return SupportingIndex.find(table, columns)
+                .orElseGet(() -> state == ForeignKeyState.NOT_VALID
+                        ? createBackgroundIndex(table, name, columns)
+                        : schema.indexes()
+                                .createIndex(table, SupportingIndex.spec(name, columns))
+                                .id());
+    }
+
+    /** Creates a supporting index that is built after the commit. Until then, its foreign key scans the table. */
+    private long createBackgroundIndex(TableDef table, String name, List<Integer> columns) {
+        JobConflicts.requireNoJob(statement.currentTable(table));
+        IndexDef index = schema.indexes().newIndex(table.id(), SupportingIndex.spec(name, columns));
+        statement.changeCatalog(new CatalogChange.CreateIndex(index, true));
+        return index.id();
     }
 
     /** Renames a constraint and its index. Throws UNDEFINED_OBJECT or DUPLICATE_OBJECT. */
@@ -323,15 +322,14 @@ public final class ConstraintEditor {
         }
     }
 
-    /** Builds another index for each foreign key that uses an index to find its rows. */
+    /** Creates another index for each foreign key that uses an index to find its rows. */
     void replaceSupportingIndex(TableDef table, long indexId) {
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.supportingIndexId() == indexId) {
                 lockBothTables(new ForeignKeyReference(table, key));
-                IndexDef index = schema.indexes()
-                        .createIndex(statement.currentTable(table), SupportingIndex.spec(key.name(), key.columns()));
+                long replacementId = createBackgroundIndex(table, key.name(), key.columns());
                 statement.changeCatalog(
-                        new CatalogChange.AddForeignKey(table.id(), key.withSupportingIndex(index.id())));
+                        new CatalogChange.AddForeignKey(table.id(), key.withSupportingIndex(replacementId)));
             }
         }
     }

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -17,7 +16,6 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
@@ -118,6 +116,8 @@ final class JobPlanner {
             recorder.requireBlocking("The rows of a table that loses its primary key need new row IDs.");
             return null;
         }
+        // Indexes are built in the order of their IDs, and the rekeyed ones must come last.
+        target.foreignKeys().forEach(this::planForeignKey);
         if (newKeys) {
             addTask(target.primaryKeyIndex(), Task.Kind.INDEX, false);
         }
@@ -137,7 +137,6 @@ final class JobPlanner {
         for (IndexDef index : newKeys ? target.indexes() : indexes) {
             stores.put(index.id(), addTask(index, Task.Kind.INDEX, rekeyed));
         }
-        target.foreignKeys().forEach(this::planForeignKey);
         if (tasks.isEmpty() && foreignKeyIds.isEmpty()) {
             return null;
         }
@@ -227,9 +226,16 @@ final class JobPlanner {
 
     private boolean hasNewKeys(IndexDef index) {
         IndexEntries entries = target.entries(index);
-        return (committed.index(index.id()) == null && !stores.containsKey(index.id()))
+        return (committed.index(index.id()) == null && !stores.containsKey(index.id()) && !isBuiltAfterCommit(index))
                 || IntStream.range(0, target.columns().size())
                         .anyMatch(ordinal -> isRewritten(target.columnNumber(ordinal)) && entries.usesColumn(ordinal));
+    }
+
+    private boolean isBuiltAfterCommit(IndexDef index) {
+        return statement.changes().catalogChanges().stream()
+                .anyMatch(change -> change instanceof CatalogChange.CreateIndex create
+                        && create.background()
+                        && create.index().id() == index.id());
     }
 
     private boolean needsCheck(CheckDef check) {
@@ -315,27 +321,17 @@ final class JobPlanner {
 
     /** Makes writers enforce a key during the job. It has no actions, because the job may still fail. */
     private void addTemporaryKey(ForeignKeyDef key, List<Integer> columns) {
-        String name = committed.hasConstraint(key.name()) ? key.name() + "_" + key.id() : key.name();
-        OptionalLong supporting = SupportingIndex.find(committed, columns);
-        long indexId = supporting.orElseGet(schema::nextId);
-        if (supporting.isEmpty()) {
-            IndexShape shape = SupportingIndex.spec(name, columns).shape();
-            foreignKeys.add(new CatalogChange.CreateIndex(
-                    new IndexDef(indexId, name, target.id(), shape, true, IndexState.BUILDING)));
-        }
-        foreignKeys.add(new CatalogChange.AddForeignKey(
-                target.id(),
-                new ForeignKeyDef(
-                        key.id(),
-                        name,
-                        columns,
-                        key.referencedTableId(),
-                        key.referencedIndexId(),
-                        ReferentialAction.NO_ACTION,
-                        ReferentialAction.NO_ACTION,
-                        key.deferrable(),
-                        key.initiallyDeferred(),
-                        indexId,
-                        supporting.isEmpty() ? ForeignKeyState.BUILDING : ForeignKeyState.VALIDATING)));
+        ForeignKeyDef temporary = new ForeignKeyDef(
+                key.id(),
+                committed.hasConstraint(key.name()) ? key.name() + "_" + key.id() : key.name(),
+                columns,
+                key.referencedTableId(),
+                key.referencedIndexId(),
+                ReferentialAction.NO_ACTION,
+                ReferentialAction.NO_ACTION,
+                key.deferrable(),
+                key.initiallyDeferred(),
+                schema.nextId());
+        foreignKeys.addAll(SupportingIndex.register(committed, temporary, new TreeMap<>()));
     }
 }

@@ -368,10 +368,8 @@ public final class SchemaEditor {
             }
             statement.requireUnaltered(table);
             for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
-                if (reference.key().isEnforced()
-                        && tables.stream()
-                                .noneMatch(listed ->
-                                        listed.id() == reference.table().id())) {
+                if (tables.stream()
+                        .noneMatch(listed -> listed.id() == reference.table().id())) {
                     throw referencedError(table, reference);
                 }
             }

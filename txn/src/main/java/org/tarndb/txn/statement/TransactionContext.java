@@ -21,6 +21,7 @@ import org.tarndb.storage.version.NamedStore;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.WriteDelay;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
@@ -31,6 +32,7 @@ import org.tarndb.txn.recovery.MaintenanceScheduler;
 import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
+import org.tarndb.txn.view.WriteSet;
 
 /** The services and ID generators that all transactions of a database share. Thread-safe. */
 public final class TransactionContext {
@@ -57,6 +59,9 @@ public final class TransactionContext {
     private final AtomicLong lastTransactionNumber = new AtomicLong();
     private final AtomicLong lastObjectId = new AtomicLong();
     private final Map<Long, AtomicLong> lastRowIds = new ConcurrentHashMap<>();
+
+    /** Drawn on first use, because that loads the security providers. */
+    private final AtomicLong instanceId = new AtomicLong();
 
     public TransactionContext(
             Env env,
@@ -100,6 +105,14 @@ public final class TransactionContext {
         }
     }
 
+    /** Returns a random number that distinguishes this database from its forks, which reuse transaction IDs. */
+    long instanceId() {
+        if (instanceId.get() == 0) {
+            instanceId.compareAndSet(0, env.entropy().nextLong() | 1);
+        }
+        return instanceId.get();
+    }
+
     /** Slows down or rejects a commit that writes to LSM tables while dumps or compactions are behind. */
     public void throttle(Changes changes, Cancellation cancellation) {
         if (throttle == null || !throttle.isActive()) {
@@ -113,6 +126,16 @@ public final class TransactionContext {
                     && !changes.writeSet().changes(i).isEmpty()) {
                 throttle.await(changes.bytes(), true, cancellation);
                 return;
+            }
+        }
+    }
+
+    /** Slows a commit that changes the table of a job that cannot catch up otherwise. */
+    public void awaitJobs(WriteSet writeSet) {
+        for (WriteDelay delay : pipeline.writeDelays()) {
+            long nanos = delay.nanosFor(writeSet);
+            if (nanos > 0) {
+                env.waits().awaitUninterruptibly(delay.lifted(), env.clock().deadlineAfter(nanos));
             }
         }
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.storage.version.LargeValues;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -191,7 +192,11 @@ public final class TransactionState extends ActiveTransaction {
 
     public VersionReadView viewOf(DatabaseVersion version) {
         return new VersionReadView(
-                version, viewCatalog(version.usableCatalog()), changes.writeSet(), writeSetIndexes, reads);
+                version,
+                viewCatalog(version.catalog(), version.usableCatalog()),
+                changes.writeSet(),
+                writeSetIndexes,
+                reads);
     }
 
     /** Returns a writing statement's view, which rejects stale tables so that a backfill or copy misses no row. */
@@ -349,13 +354,17 @@ public final class TransactionState extends ActiveTransaction {
      * as building, because the versions that it reads lack their entries.
      */
     public Catalog viewCatalog(Catalog base) {
+        return viewCatalog(base, base);
+    }
+
+    private Catalog viewCatalog(Catalog declared, Catalog base) {
         if (changes.catalogChanges().isEmpty()) {
             return base;
         }
         if (readCatalog == null) {
             readCatalog = new ChangedCatalog(true);
         }
-        return readCatalog.of(base, changes.catalogChanges());
+        return readCatalog.of(declared, base, changes.catalogChanges());
     }
 
     /** Returns the tip's catalog with this transaction's changes. */
@@ -366,7 +375,7 @@ public final class TransactionState extends ActiveTransaction {
         if (tipCatalog == null) {
             tipCatalog = new ChangedCatalog(false);
         }
-        return tipCatalog.of(tip, changes.catalogChanges());
+        return tipCatalog.of(tip, tip, changes.catalogChanges());
     }
 
     /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */
@@ -395,14 +404,16 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Reserves memory for the index entries that the commit creates in memory tables. Throws OUT_OF_MEMORY. */
     public void reserveIndexEntries() {
-        Catalog catalog = withOwnChanges(context.pipeline.tip().catalog());
+        DatabaseVersion tip = context.pipeline.tip();
+        Catalog catalog = withOwnChanges(tip.catalog());
         WriteSet rows = changes.writeSet();
         long bytes = 0;
         for (int i = 0; i < rows.tableCount(); i++) {
             TableDef table = catalog.table(rows.tableId(i));
             if (table != null && table.engine() == TableEngine.MEMORY) {
+                LargeValues values = rows.baseIn(tip, table.id()).largeValues();
                 for (IndexEntries index : table.entries()) {
-                    bytes += entryBytes(index, rows.changes(i));
+                    bytes += entryBytes(index, values.attach(table, rows.changes(i), index::reads));
                     reserveMemory(bytes);
                 }
             }

@@ -11,6 +11,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobPauses;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.ManualBuild;
 import org.tarndb.txn.job.ManualBuild.Outcome;
@@ -32,13 +33,13 @@ final class BuildDriver {
         this.simulation = simulation;
         this.setup = setup;
         this.db = simulation.db();
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-job"));
         manualBuild = new ManualBuild(db, Simulation.INDEX, options);
         model = new ModelBuild(simulation.pipeline(), setup.kind(), setup.unique(), setup.stepRows());
     }
 
     private Actor thread() {
-        return db.scheduler.background("tarn-build");
+        return db.scheduler.background("tarn-job");
     }
 
     void register() {
@@ -110,14 +111,14 @@ final class BuildDriver {
 
     void pause() {
         ifActive(build -> {
-            build.pause();
+            JobPauses.pause(build);
             model.pause();
         });
     }
 
     void resume() {
         ifActive(build -> {
-            build.resume();
+            JobPauses.resume(build);
             model.resume();
         });
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -50,6 +51,7 @@ import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
 import org.tarndb.planner.optimizer.rewrite.JoinDisjunctions;
 import org.tarndb.planner.optimizer.rewrite.JoinOrder;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
+import org.tarndb.planner.optimizer.rewrite.OuterJoins;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
@@ -189,13 +191,14 @@ public final class QueryCompilation implements QueryPlanner {
 
     /** Creates a scan that is replaced by the table's query if the table turns out not to need materialization. */
     RelNode scan(CommonTableDefinition table) {
-        RelNode scan = new OperatorRel(
+        OperatorRel scan = new OperatorRel(
                 cluster,
                 List.of(),
                 table.rel().getRowType(),
                 List.of(),
                 false,
                 inputs -> new CteScan(plan(table.subPlan(), table.rel())));
+        scan = table.isCorrelated() ? scan.withoutRepeats() : scan;
         commonTableScans.put(scan, table);
         return scan;
     }
@@ -210,7 +213,7 @@ public final class QueryCompilation implements QueryPlanner {
         }
         int firstUse = context.parameters().uses().size();
         Values row = new Values(List.of(new RowConstructor(List.of(value), value.position())), value.position());
-        Plan plan = new QueryCompilation(context, sources).plan(row, List.of()).plan();
+        Plan plan = new QueryCompilation(context, sources.withoutValues()).plan(row, List.of()).plan();
         List<Integer> uses = context.parameters().uses();
         String text =
                 (kind == PointInTime.Kind.CSN ? "AS OF CSN " : "FOR SYSTEM_TIME AS OF ") + SqlPrinter.print(value);
@@ -238,12 +241,14 @@ public final class QueryCompilation implements QueryPlanner {
         TableStatistics statistics = new TableStatistics(
                 sources.view(),
                 asOfViews,
-                table -> IndexTerms.of(table, sources.view().catalog()));
-        RelNode rel = LogicalRules.apply(inline(query), cancellation);
-        RelNode factored = JoinDisjunctions.apply(rel);
-        rel = factored == rel ? rel : LogicalRules.apply(factored, cancellation);
+                table -> IndexTerms.of(table, sources.view().catalog()),
+ sources.guards());
+        LogicalRules rules = new LogicalRules(cancellation);
+        RelNode rel = rules.apply(new ConstantConditions(sources.guards()).apply(inline(query)));
+        RelNode simplified = JoinDisjunctions.apply(OuterJoins.reduce(rel));
+        rel = simplified == rel ? rel : rules.apply(simplified);
         rel = new JoinOrder(new RowEstimator(statistics), cancellation).apply(rel);
-        rel = LogicalRules.apply(ColumnPruner.prune(rel), cancellation);
+        rel = rules.apply(ColumnPruner.prune(rel));
         subqueries.planAll(rel);
         return new PhysicalPlanner(statistics, sources.access(), cancellation).plan(rel);
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -50,6 +51,9 @@ final class PlannerFixture implements AutoCloseable {
     final SessionMemory memory = database.newSessionMemory();
     private final InformationSchema systemViews = new InformationSchema(database);
 
+    /** The number of table rows and index entries that queries have read. */
+    long rowsRead;
+
     /** The operators of a statement and its metadata. */
     record Planned(Plan plan, List<ResultColumn> columns, List<SqlType> parameterTypes) {}
 
@@ -82,7 +86,7 @@ final class PlannerFixture implements AutoCloseable {
                 new ParameterTypes(parameterTypes),
                 Cancellation.never());
         QueryPlanner planner = new QueryCompilation(
-                context, new PlanContext(session.view(), PlanRunner.CURRENT, () -> systemViews, access));
+                context, new PlanContext(session.view(), PlanRunner.CURRENT, () -> systemViews, access, PlanGuards.withoutValues(session.view())));
         PlannedQuery planned = statement instanceof Query query
                 ? planner.plan(query)
                 : new PlannedQuery(
@@ -120,6 +124,7 @@ final class PlannerFixture implements AutoCloseable {
                 new SessionInfo("TESTER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
                 Entropy.system(),
                 PlanRunner.CURRENT);
+        context.setReadListener(count -> rowsRead += count);
         List<List<@Nullable Object>> result = new ArrayList<>();
         try (Rows rows = new PlanRows(query.plan(), query.columns(), context)) {
             while (rows.next()) {
