@@ -36,6 +36,11 @@ public final class BatchCursor implements Operator {
         return batch.position(row);
     }
 
+    /** Returns whether {@link #hasRow} would fetch a batch. */
+    public boolean isAtEndOfBatch() {
+        return row == batch.size();
+    }
+
     public void advance() {
         row++;
     }
@@ -65,6 +70,11 @@ public final class BatchCursor implements Operator {
             row++;
         }
         return row == from ? null : batch.slice(from, row - from).withoutColumn(last);
+    }
+
+    @Override
+    public long skip(long rows) {
+        return isAtEndOfBatch() ? input.skip(rows) : 0;
     }
 
     @Override

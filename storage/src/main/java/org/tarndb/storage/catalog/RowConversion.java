@@ -1,5 +1,7 @@
 package org.tarndb.storage.catalog;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,6 +138,18 @@ public final class RowConversion {
             return (row, original) -> converter.apply(row, row);
         }
 
+        /** Returns the ordinals of the columns whose values the step needs. It keeps the others without reading them. */
+        private List<Integer> inputs() {
+            if (ordinal == NO_COLUMN || isFill()) {
+                return List.of();
+            }
+            return using == null
+                    ? List.of(ordinal)
+                    : ComputedKey.compiler()
+                            .compile(before, using, after.columns().get(ordinal), environment)
+                            .columns();
+        }
+
         private RowLayout valueLayout() {
             return new RowLayout(List.of(after.columns().get(ordinal).type()));
         }
@@ -183,6 +197,9 @@ public final class RowConversion {
 
     /** Compiled lazily, so that a catalog can be loaded without an expression compiler. */
     private volatile @Nullable Compiled compiled;
+
+    /** The IDs of the columns that the steps and the checks read. Only rows with large values need them. */
+    private volatile @Nullable Set<Integer> inputIds;
 
     // Each task converts both versions of an updated row. A race only causes a miss.
     private @Nullable Converted newest;
@@ -232,6 +249,27 @@ public final class RowConversion {
             compiled = result;
         }
         return result;
+    }
+
+    /** Returns whether converting or checking a row needs the value of the column with an ID. */
+    boolean reads(int columnId) {
+        Set<Integer> found = inputIds;
+        if (found == null) {
+            Set<Integer> ids = new HashSet<>();
+            steps.forEach(step -> step.inputs().forEach(ordinal -> ids.add(step.before.columnId(ordinal))));
+            compiled().checks.forEach(check -> check.columns().forEach(ordinal -> ids.add(target.columnId(ordinal))));
+            found = ids;
+            inputIds = found;
+        }
+        return found.contains(columnId);
+    }
+
+    /** Returns the IDs of the columns that get new values. A converted row refers to no large value of these. */
+    public List<Integer> rewrittenColumnIds() {
+        return steps.stream()
+                .filter(step -> step.ordinal != Step.NO_COLUMN)
+                .map(step -> step.before.columnId(step.ordinal))
+                .toList();
     }
 
     private RowLayout storedLayout() {

@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -25,8 +26,9 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
                 : new BuildState(version, table, tableVersion, indexVersion);
     }
 
+    /** Returns the rows with the large values that the index reads. */
     SortedStore rows() {
-        return tableVersion.rows();
+        return tableVersion.rows(entries());
     }
 
     IndexEntries entries() {
@@ -54,9 +56,9 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
                 : rows().estimate(upTo(index.cursor()));
     }
 
-    /** Returns the rows after the build cursor, up to a later position. */
-    Cursor<byte[]> rowsUpTo(BuildCursor end) {
-        return rows().uncachedCursor(new KeyRange(index.cursor().key(), false, end.key(), true));
+    /** Returns the rows after the build cursor, up to a later position, with the values that some indexes read. */
+    Cursor<byte[]> rowsUpTo(BuildCursor end, List<IndexEntries> indexes) {
+        return tableVersion.rows(table, ordinal -> indexes.stream().anyMatch(entries -> entries.reads(ordinal))).uncachedCursor(new KeyRange(index.cursor().key(), false, end.key(), true));
     }
 
     /** Returns the key range from the start of the table to {@code end} (inclusive). */
