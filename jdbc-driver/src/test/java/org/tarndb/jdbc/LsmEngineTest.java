@@ -857,18 +857,6 @@ class LsmEngineTest {
     }
 
     @Test
-    void compactsTombstonesAtHeadOfQueue() throws SQLException {
-        load(0, 10_000);
-        run("VACUUM", "DELETE FROM t WHERE id < 800", "CHECKPOINT");
-        assertEquals("800", status("tombstones"));
-        for (int i = 0; i < 700; i++) {
-            assertEquals(800, number("SELECT id FROM t ORDER BY id LIMIT 1"));
-        }
-        load(10_000, 10_050);
-        assertEquals("0", status("tombstones"));
-    }
-
-    @Test
     void replaysJournalInBoundedMemory() throws SQLException {
         close();
         open("memtable_size=64MB");

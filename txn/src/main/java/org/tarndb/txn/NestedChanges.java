@@ -1,7 +1,5 @@
 package org.tarndb.txn;
 
-import static org.tarndb.storage.codec.RowLayout.sameVersion;
-
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +29,7 @@ final class NestedChanges {
     /** Records a write. Throws TRIGGERED_DATA_CHANGE if it would overwrite a version that the statement has not seen. */
     void beforeWrite(TableDef table, byte[] key, byte @Nullable [] oldRow) {
         byte[] written = statement.changes().writeSet().changesOf(table.id()).get(key);
-        if (written != null && !sameVersion(written == WriteSet.DELETED ? null : written, oldRow)) {
+        if (written != null && !table.layout().sameVersion(written == WriteSet.DELETED ? null : written, oldRow)) {
             throw alreadyModified();
         }
         if (oldRow != null) {
@@ -46,9 +44,10 @@ final class NestedChanges {
     void requireOwn(TableDef table, byte[] key) {
         StoreEditor keys = ownKeys.get(table.id());
         if ((keys == null || keys.get(key) == null)
-                && sameVersion(
-                        beforeNesting.changesOf(table.id()).get(key),
-                        atStart.changesOf(table.id()).get(key))) {
+                && table.layout()
+                        .sameVersion(
+                                beforeNesting.changesOf(table.id()).get(key),
+                                atStart.changesOf(table.id()).get(key))) {
             throw alreadyModified();
         }
     }

@@ -1,7 +1,5 @@
 package org.tarndb.txn;
 
-import static org.tarndb.storage.codec.RowLayout.sameVersion;
-
 import org.tarndb.txn.statement.StatementValues;
 import org.tarndb.storage.codec.LargeValue;
 import java.time.ZoneOffset;
@@ -226,7 +224,7 @@ public final class RowWriter {
                 }
                 return;
             }
-            if (sameVersion(confirmed, row)) {
+            if (table.layout().sameVersion(confirmed, row)) {
                 requireVisible(transaction, view, table, key, row);
                 throw DuplicateKeys.primaryKeyViolation(table, key);
             }
@@ -240,7 +238,7 @@ public final class RowWriter {
      */
     static void requireVisible(TransactionState transaction, ReadView view, TableDef table, byte[] key, byte[] row) {
         if (transaction.isolation() == IsolationLevel.SERIALIZABLE
-                && !sameVersion(view.table(table).get(key), row)) {
+                && !table.layout().sameVersion(view.table(table).get(key), row)) {
             throw RunningStatement.concurrentUpdate(table, key);
         }
     }
@@ -310,9 +308,10 @@ public final class RowWriter {
 
     /** Returns whether this statement or a nested one has already written the row with a key. */
     public boolean isModified(TableDef table, byte[] key) {
-        return !sameVersion(
-                transaction.changes().writeSet().changesOf(table.id()).get(key),
-                view.writeSet().changesOf(table.id()).get(key));
+        return !table.layout()
+                .sameVersion(
+                        transaction.changes().writeSet().changesOf(table.id()).get(key),
+                        view.writeSet().changesOf(table.id()).get(key));
     }
 
     /** Throws TRIGGERED_DATA_CHANGE if a nested statement, rather than this one, has written the row with a key. */
@@ -358,7 +357,7 @@ public final class RowWriter {
         }
         byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
         byte[] current = own != null ? own : statement.rowIn(statement.tip(), table, key);
-        if (sameVersion(current, row)) {
+        if (table.layout().sameVersion(current, row)) {
             return new LockedRow(key, row);
         }
         if (mode == LockMode.FOR_KEY_SHARE && own == null && keepsKeys(table, key, row)) {
@@ -453,9 +452,9 @@ public final class RowWriter {
         stamped = LargeValue.attachAll(stamped, separated.added());
         lockUniqueKeys(table, key, oldRow, stamped);
         if (bulk == null) {
-            statement.putRow(table, key, stamped);
+            statement.putRow(table, key, stamped, oldRow != null);
         } else {
-            bulk.put(key, stamped);
+            bulk.put(key, stamped, oldRow != null);
             transaction.reserveMemory(bulk.addedBytes());
             if (bulk.addedBytes() > transaction.sorts().spillBytes() / BATCHES_PER_SPILL) {
                 endBulkInsert();
@@ -498,7 +497,7 @@ public final class RowWriter {
             nested.beforeWrite(table, key, oldRow);
         }
         lockUniqueKeys(table, key, oldRow, null);
-        statement.putRow(table, key, WriteSet.DELETED);
+        statement.putRow(table, key, WriteSet.DELETED, true);
     }
 
     /**
@@ -608,7 +607,7 @@ public final class RowWriter {
                         ? row
                         : transaction.context().fill(fills, row, null, transaction.abortSignal());
                 if (filled != row) {
-                    statement.putRow(table, rows.key(), filled);
+                    statement.putRow(table, rows.key(), filled, true);
                 }
             }
         }
@@ -643,10 +642,10 @@ public final class RowWriter {
             DatabaseVersion tip = statement.tip();
             byte[] row = statement.rowIn(tip, table, key);
             if (transaction.isolation() != IsolationLevel.READ_COMMITTED
-                    && !sameVersion(statement.rowIn(view.version(), table, key), row)) {
+                    && !table.layout().sameVersion(statement.rowIn(view.version(), table, key), row)) {
                 throw RunningStatement.concurrentUpdate(table, key);
             }
-            if (row != null && !sameVersion(statement.rowIn(statement.confirmed(), table, key), row)) {
+            if (row != null && !table.layout().sameVersion(statement.rowIn(statement.confirmed(), table, key), row)) {
                 transaction.advanceReadVersion(tip);
             }
             return row;

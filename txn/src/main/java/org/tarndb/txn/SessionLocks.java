@@ -1,8 +1,8 @@
 package org.tarndb.txn;
 
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -60,8 +60,10 @@ public final class SessionLocks {
     private final TransactionContext context;
     private final Holder leader;
     private final Map<Request, Holder> sessionLocks = new HashMap<>();
-    /** In the order of acquisition. */
-    private final Map<Request, Holder> transactionLocks = new LinkedHashMap<>();
+    private final Map<Request, Holder> transactionLocks = new HashMap<>();
+
+    /** The keys of {@link #transactionLocks} in the order of acquisition. */
+    private final List<Request> transactionOrder = new ArrayList<>();
 
     SessionLocks(TransactionContext context, long sessionId) {
         this.context = context;
@@ -93,12 +95,18 @@ public final class SessionLocks {
         Holder holder = newHolder();
         held.put(request, holder);
         try {
+            if (scope == Scope.TRANSACTION) {
+                transactionOrder.add(request);
+            }
             boolean granted = context.locks.acquire(holder, key, mode, wait, context.lockTimeoutNanos, cancellation);
             holder.count += granted ? 1 : 0;
             return granted;
         } finally {
             if (holder.heldCount() == 0) {
                 held.remove(request);
+                transactionOrder
+                        .subList(transactionLocks.size(), transactionOrder.size())
+                        .clear();
             }
         }
     }
@@ -149,7 +157,8 @@ public final class SessionLocks {
     }
 
     public void releaseSessionLocks() {
-        releaseAfter(sessionLocks, 0);
+        sessionLocks.forEach(this::release);
+        sessionLocks.clear();
     }
 
     /** Returns the IDs of the tables whose writers a transaction-level lock excludes. */
@@ -165,24 +174,16 @@ public final class SessionLocks {
 
     /** Releases the transaction-level locks other than the first {@code count}. */
     public void releaseTransactionLocksAfter(int count) {
-        releaseAfter(transactionLocks, count);
+        while (transactionOrder.size() > count) {
+            Request request = transactionOrder.remove(transactionOrder.size() - 1);
+            release(request, Objects.requireNonNull(transactionLocks.remove(request)));
+        }
     }
 
-    private void releaseAfter(Map<Request, Holder> held, int count) {
-        if (held.size() <= count) {
-            return;
+    private void release(Request request, Holder holder) {
+        if (request.key.kind() == LockKey.Kind.TABLE && request.mode.excludesWriters()) {
+            context.exclusiveCommits.addConfirmed();
         }
-        Iterator<Map.Entry<Request, Holder>> holders = held.entrySet().iterator();
-        for (int i = 0; holders.hasNext(); i++) {
-            Map.Entry<Request, Holder> lock = holders.next();
-            if (i >= count) {
-                if (lock.getKey().key.kind() == LockKey.Kind.TABLE
-                        && lock.getKey().mode.excludesWriters()) {
-                    context.exclusiveCommits.addConfirmed();
-                }
-                context.locks.releaseAll(lock.getValue());
-                holders.remove();
-            }
-        }
+        context.locks.releaseAll(holder);
     }
 }

@@ -1,7 +1,5 @@
 package org.tarndb.txn;
 
-import static org.tarndb.storage.codec.RowLayout.sameVersion;
-
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +117,7 @@ final class UniqueChecks {
     }
 
     private boolean isConfirmed(AddedKey added, byte[] holder, byte[] row) {
-        return sameVersion(statement.rowIn(statement.confirmed(), added.table, holder), row);
+        return added.table.layout().sameVersion(statement.rowIn(statement.confirmed(), added.table, holder), row);
     }
 
     /** Returns the row key of another row with the unique key, ignoring rows in the write set, or null. */

@@ -1,7 +1,5 @@
 package org.tarndb.txn;
 
-import static org.tarndb.storage.codec.RowLayout.sameVersion;
-
 import org.tarndb.storage.version.DatabaseVersion;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -209,10 +207,10 @@ public final class Upsert {
                         .withHint("Ensure that no two rows of the statement have the same constrained values.");
             }
         } else if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
-            if (!sameVersion(snapshot.get(key), row)) {
+            if (!table.layout().sameVersion(snapshot.get(key), row)) {
                 throw RunningStatement.concurrentUpdate(table, key);
             }
-        } else if (!sameVersion(statement.rowIn(statement.confirmed(), table, key), row)) {
+        } else if (!table.layout().sameVersion(statement.rowIn(statement.confirmed(), table, key), row)) {
             transaction.advanceReadVersion(statement.tip());
         }
         if (forUpdate) {

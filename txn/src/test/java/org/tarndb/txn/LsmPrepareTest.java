@@ -117,7 +117,7 @@ class LsmPrepareTest {
         buildUniqueIndex();
         onLatch(() -> db.pipeline()
                 .prepare(
-                        Changes.ofRows(WriteSet.EMPTY.put(db.table().id(), db.key(ROWS), db.row(ROWS, -1L))),
+                        Changes.ofRows(WriteSet.EMPTY.put(db.table().id(), db.key(ROWS), db.row(ROWS, -1L), false)),
                         Durability.DEFAULT,
                         null));
         assertEquals(

@@ -495,6 +495,9 @@ final class ModelRun {
             }
             build.releaseThread();
             wakeCheckpointer();
+            if (i >= 50 && transactions.isEmpty()) {
+                db.scheduler.advance(Duration.ofSeconds(1).toNanos()); // A build backs off after a failed checkpoint.
+            }
             afterEvent();
         }
         assertEquals(List.of(), transactions, "every transaction ends");

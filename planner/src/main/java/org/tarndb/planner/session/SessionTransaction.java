@@ -735,7 +735,7 @@ final class SessionTransaction {
     }
 
     private int indexOf(SessionSavepoint savepoint) {
-        for (int i = 0; i < savepoints.size(); i++) {
+        for (int i = savepoints.size() - 1; i >= 0; i--) {
             if (savepoints.get(i) == savepoint) {
                 return i;
             }

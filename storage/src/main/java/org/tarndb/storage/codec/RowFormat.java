@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -242,6 +243,37 @@ final class RowFormat implements RowReader {
         return variablePart(row) + (variableColumns == 0 ? 0 : end(row, variableColumns - 1));
     }
 
+    /** Returns a copy of a row in which some columns are NULL, or the row itself if they already are. */
+    byte[] withNulls(byte[] row, int[] columns) {
+        byte[] result = row;
+        for (int column : columns) {
+            if (!isNull(row, column)) {
+                result = positions[column] < 0 ? withoutValue(result, column) : result.clone();
+                result[NULLS_OFFSET + (column >> 3)] |= (byte) (1 << (column & 7));
+                if (positions[column] >= 0) {
+                    Arrays.fill(result, positions[column], positions[column] + widths[column], (byte) 0);
+                }
+            }
+        }
+        return result;
+    }
+
+    private byte[] withoutValue(byte[] row, int column) {
+        int start = variableStart(row, column);
+        int length = variableEnd(row, column) - start;
+        byte[] result = Arrays.copyOf(row, row.length - length);
+        System.arraycopy(row, start + length, result, start, result.length - start);
+        int width = row[WIDTH_OFFSET] & WIDTH_MASK;
+        for (int i = ~positions[column]; i < variableColumns; i++) {
+            int offset = fixedEnd + width * i;
+            putEnd(result, offset, width, end(row, i) - length);
+            if (width == Integer.BYTES && i != ~positions[column]) {
+                result[offset] |= (byte) (row[offset] & IS_REFERENCE);
+            }
+        }
+        return result;
+    }
+
     /** Encodes a row. See {@link RowLayout#encode}. */
     byte[] encode(int schemaId, @Nullable Object[] values) {
         byte[][] variable = new byte[variableColumns][];
@@ -302,14 +334,17 @@ final class RowFormat implements RowReader {
         for (int i = 0; i < variable.length; i++) {
             System.arraycopy(variable[i], 0, row, start + end, variable[i].length);
             end += variable[i].length;
-            int offset = fixedEnd + width * i;
-            if (width == 1) {
-                row[offset] = (byte) end;
-            } else if (width == 2) {
-                SHORT.set(row, offset, (short) end);
-            } else {
-                INT.set(row, offset, end);
-            }
+            putEnd(row, fixedEnd + width * i, width, end);
+        }
+    }
+
+    private static void putEnd(byte[] row, int offset, int width, int end) {
+        if (width == 1) {
+            row[offset] = (byte) end;
+        } else if (width == 2) {
+            SHORT.set(row, offset, (short) end);
+        } else {
+            INT.set(row, offset, end);
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -25,6 +26,8 @@ public final class RowLayout implements RowReader {
     /** Readers for old schemas, indexed by schema ID. Unused IDs map to null. */
     private final @Nullable OldSchemaReader[] oldReaders;
 
+    private final boolean hasDroppedColumns;
+
     /** Creates the layout of a table that has never been altered. */
     public RowLayout(List<SqlType> types) {
         this(new RowFormat(types), 0, NONE);
@@ -34,6 +37,7 @@ public final class RowLayout implements RowReader {
         this.current = current;
         this.schemaId = schemaId;
         this.oldReaders = oldReaders;
+        this.hasDroppedColumns = Arrays.stream(oldReaders).anyMatch(old -> old != null && old.dropped.length > 0);
     }
 
     public int columns() {
@@ -77,10 +81,12 @@ public final class RowLayout implements RowReader {
 
     /** Returns whether two rows are equal apart from their stamps. Rows of an unknown schema must be the same version. */
     public boolean sameValues(byte @Nullable [] row, byte @Nullable [] other) {
-        return row == null || other == null || !canRead(row) || !canRead(other)
-                ? sameVersion(row, other)
-                : Arrays.equals(
-                        LargeValue.detachAll(row), 0, valuesEnd(row), LargeValue.detachAll(other), 0, valuesEnd(other));
+        if (row == null || other == null || !canRead(row) || !canRead(other)) {
+            return sameVersion(row, other);
+        }
+        byte[] left = trim(row);
+        byte[] right = trim(other);
+        return Arrays.equals(left, 0, valuesEnd(left), right, 0, valuesEnd(right));
     }
 
     private int valuesEnd(byte[] row) {
@@ -89,19 +95,38 @@ public final class RowLayout implements RowReader {
 
     /**
      * Returns whether two reads of one row key found the same version of the row, or both found no row. A {@linkplain
-     * #withFill fill} or an attachment does not create a new version.
+     * #withFill fill} or an attachment does not create a new version, and neither does {@link #trim}.
      */
-    public static boolean sameVersion(byte @Nullable [] row, byte @Nullable [] other) {
+    public boolean sameVersion(byte @Nullable [] row, byte @Nullable [] other) {
         if (row == null || other == null) {
             return row == other;
         }
         if (LargeValue.hasAttachments(row) || LargeValue.hasAttachments(other)) {
             return sameVersion(LargeValue.detachAll(row), LargeValue.detachAll(other));
         }
+        return sameApartFromFills(row, other) || (hasDroppedColumns && sameApartFromFills(trim(row), trim(other)));
+    }
+
+    private static boolean sameApartFromFills(byte[] row, byte[] other) {
         int common = Arrays.mismatch(row, other);
         return common < 0
                 || (common == Math.min(row.length, other.length)
                         && RowFormat.isFill(row.length > common ? row : other, common));
+    }
+
+    /** Returns whether stored rows may have values of dropped columns. */
+    public boolean hasDroppedColumns() {
+        return hasDroppedColumns;
+    }
+
+    /** Returns a row without attachments and the values of dropped columns, in the same schema, or the row itself. */
+    public byte[] trim(byte[] row) {
+        if (row.length == 0) {
+            return row;
+        }
+        byte[] stored = LargeValue.detachAll(row);
+        OldSchemaReader reader = find(schemaId(stored));
+        return reader == null ? stored : reader.stored.withNulls(stored, reader.dropped);
     }
 
     /** Returns a copy of a stamped row, followed by a value that only a job's conversion reads. */
@@ -284,12 +309,19 @@ public final class RowLayout implements RowReader {
         private final RowFormat stored;
         /** The stored position of each current column, or -1 if the column was added later. */
         private final int[] sources;
+
+        /** The stored positions of the columns that were dropped later. */
+        private final int[] dropped;
         /** The value of each current column in rows that do not contain it. */
         private final @Nullable Object[] missingValues;
 
         OldSchemaReader(RowFormat stored, int[] sources, @Nullable Object[] missingValues) {
             this.stored = stored;
             this.sources = sources;
+            BitSet unused = new BitSet();
+            unused.set(0, stored.columns());
+            Arrays.stream(sources).filter(source -> source >= 0).forEach(unused::clear);
+            this.dropped = unused.stream().toArray();
             this.missingValues = missingValues;
         }
 

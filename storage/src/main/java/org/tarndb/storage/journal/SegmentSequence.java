@@ -15,7 +15,7 @@ import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 /** The segments of an open journal: the completed segments and at most one that is being written. Not thread-safe. */
 final class SegmentSequence implements AutoCloseable {
     private static final int REWRITE_BYTES = 1 << 20;
-    private static final long MAX_RELEASED_BYTES = 4 << 20;
+    private static final long MAX_RELEASED_BYTES = 256 << 10;
 
     private final Env env;
     private final FileSystem files;

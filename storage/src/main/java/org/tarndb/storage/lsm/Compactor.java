@@ -8,8 +8,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.store.Compaction;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.version.NamedStore;
 
 /**
@@ -30,9 +33,13 @@ final class Compactor {
     /** The IDs of the stores that are waiting for a full compaction. */
     private final Set<NamedStore.Id> fullTargets = new HashSet<>();
 
+    /** Returns the function that removes dropped columns from a store, or null if that is unsafe or frees nothing. */
+    private final Function<NamedStore, @Nullable UnaryOperator<byte[]>> trimmers;
+
     private final Set<Compaction> full = new HashSet<>();
 
-    Compactor(StoreManager stores) {
+    Compactor(StoreManager stores, Function<NamedStore, @Nullable UnaryOperator<byte[]>> trimmers) {
+        this.trimmers = trimmers;
         this.stores = stores;
     }
 
@@ -78,9 +85,14 @@ final class Compactor {
     }
 
     private @Nullable Compaction plan(NamedStore named, boolean all) {
-        return named.store().hasRuns()
-                ? Compaction.plan(named.store(), stores.diskSpace(named.index()), started, all)
-                : null;
+        if (!named.store().hasRuns()) {
+            return null;
+        }
+        StoreSpace space = stores.diskSpace(named.index());
+        UnaryOperator<byte[]> trim = all ? trimmers.apply(named) : null;
+        return trim == null
+                ? Compaction.plan(named.store(), space, started, all)
+                : Compaction.trimming(named.store(), space, trim);
     }
 
     private void planFull(List<NamedStore> live) {

@@ -9,7 +9,7 @@ import org.tarndb.storage.version.NamedStore;
  * The totals over the stores of a database version. Except for {@code memoryTableBytes}, they cover only LSM tables.
  *
  * @param maxLayers the largest number of compactable layers in one store
- * @param dumpDue whether the memtables are full, tombstones slow down scans, or a table has changed its engine
+ * @param dumpDue whether the memtables are full, or a table has changed its engine
  */
 public record StorageUsage(
         long memtableBytes,
@@ -42,7 +42,6 @@ public record StorageUsage(
             debtBytes += status.compactionDebtBytes();
             // A spilled commit leaves a memtable below its runs, which compactions cannot cross.
             dumpDue |= status.compactableLayers() < status.layers() && status.damagedRuns() == 0;
-            dumpDue |= status.slowedByTombstones() && status.compactionDebtBytes() == 0 && status.heapBytes() > 0;
         }
         return new StorageUsage(
                 memtableBytes,

@@ -2,8 +2,10 @@ package org.tarndb.storage.lsm;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,20 +15,25 @@ import java.util.WeakHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.store.Compaction;
+import org.tarndb.storage.store.DeadData;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.store.StoreTransitions;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
+import org.tarndb.storage.version.TableVersion;
 
 /**
  * The dumps, compactions, checkpoints and file deletions of a database that has a run directory. Only one thread at a
@@ -43,6 +50,12 @@ public final class StoreMaintenance implements AutoCloseable {
 
     /** Less disk space than this is not worth an additional manifest. */
     private static final long MIN_RECLAIMED_BYTES = 256 << 10;
+
+    /** A store is rewritten when this fraction of its runs is dead. */
+    private static final double MIN_DEAD_FRACTION = 0.2;
+
+    /** A checkpoint must free at least one part in this many of the data that it keeps or copies. */
+    private static final int KEPT_PER_RECLAIMED = 8;
 
     /** A checkpoint copies a changed memory table, but adds only a layer to an LSM table. */
     private static final int LSM_COST_DIVISOR = 4;
@@ -63,13 +76,26 @@ public final class StoreMaintenance implements AutoCloseable {
     /** The size of the LSM tables in the latest checkpoint. */
     private volatile long checkpointedBytes;
 
+    /** The size of the runs of memory tables in the latest checkpoint. */
+    private volatile long copiedBytes;
+
+    /** The heap size of the memory tables at the latest checkpoint. */
+    private volatile long copiedHeapBytes;
+
+    /** The stores in which {@link #findDeadData} has found little. */
+    private final Set<SortedStore> examined = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /** The IDs of the stores that the next dump includes however small their memtables are. */
+    private final Set<NamedStore.Id> wasteful = new HashSet<>();
+
+    private boolean hasExpiringRuns;
     private boolean closed;
 
     /** Creates the maintenance of a database, which has no checkpoints if it is in memory. */
     public StoreMaintenance(StoreManager stores, @Nullable CheckpointStore checkpoints) {
         this.stores = stores;
         this.checkpoints = checkpoints;
-        this.compactor = new Compactor(stores);
+        this.compactor = new Compactor(stores, this::trimmerOf);
         HeapBudget.OPEN_DATABASES.incrementAndGet();
     }
 
@@ -126,7 +152,7 @@ public final class StoreMaintenance implements AutoCloseable {
     /** Returns the version in a checkpoint. Reads the runs of memory tables, but not those of LSM tables. */
     public DatabaseVersion load(Checkpoint checkpoint) {
         measureCheckpoint();
-        return NamedStore.replaceAll(checkpoint.version(), named -> {
+        DatabaseVersion version = NamedStore.replaceAll(checkpoint.version(), named -> {
             if (isLsm(named)) {
                 return StoreTransitions.fork(named.store());
             }
@@ -134,6 +160,8 @@ public final class StoreMaintenance implements AutoCloseable {
             savedCopies.put(loaded, named.store());
             return loaded;
         });
+        measureCopies(checkpoint, version);
+        return version;
     }
 
     private boolean isLsm(NamedStore named) {
@@ -161,9 +189,7 @@ public final class StoreMaintenance implements AutoCloseable {
         long bytesBefore = memtableBytes(confirmed);
         dumpFrozen(confirmed, pacer); // Finish a failed dump first, so that frozen memtables cannot pile up.
         for (NamedStore named : confirmed) {
-            if (isLsm(named)
-                    && (named.store().heapBytes() > inlineBytes
-                            || StoreStatus.of(named.store()).slowedByTombstones())) {
+            if (isLsm(named) && (named.store().heapBytes() > inlineBytes || wasteful.contains(named.id()))) {
                 StoreTransitions.freeze(named.store());
             }
         }
@@ -236,10 +262,12 @@ public final class StoreMaintenance implements AutoCloseable {
             if (isLsm(named) || named.store().heapBytes() <= inlineBytes) {
                 return StoreTransitions.fork(named.store());
             }
-            SortedStore unchanged = savedCopies.get(named.store());
+            SortedStore unchanged = wasteful.contains(named.id()) ? null : savedCopies.get(named.store());
+            UnaryOperator<byte[]> trim =
+                    hasDroppedColumns(named) ? named.table().layout()::trim : UnaryOperator.identity();
             SortedStore copy = unchanged != null
                     ? unchanged
-                    : stores.diskSpace(named.index()).copy(named.store(), pacer);
+                    : stores.diskSpace(named.index()).copy(named.store(), trim, pacer);
             copies.put(named.store(), copy);
             return copy;
         });
@@ -249,7 +277,14 @@ public final class StoreMaintenance implements AutoCloseable {
             stores.directory().reserve().fillIfSpaceIsLow();
         }
         measureCheckpoint();
+        measureCopies(checkpoint, version);
         return checkpoint;
+    }
+
+    private void measureCopies(Checkpoint checkpoint, DatabaseVersion original) {
+        copiedBytes = checkpoint.sizeBytes()
+                - StorageUsage.of(stores, checkpoint.version()).diskBytes();
+        copiedHeapBytes = StorageUsage.of(stores, original).memoryTableBytes();
     }
 
     private void measureCheckpoint() {
@@ -266,7 +301,86 @@ public final class StoreMaintenance implements AutoCloseable {
 
     /** Returns whether a checkpoint would free much disk space, as after DROP TABLE. Thread-safe. */
     public boolean checkpointFreesSpace(StorageUsage usage) {
-        return checkpointedBytes - usage.diskBytes() > MIN_RECLAIMED_BYTES + usage.diskBytes() / 8;
+        double keptCopyBytes =
+                copiedBytes * Math.min(1, (double) usage.memoryTableBytes() / Math.max(1, copiedHeapBytes));
+        return isWorthReclaiming(checkpointedBytes - usage.diskBytes(), usage.diskBytes())
+                || isWorthReclaiming(copiedBytes - keptCopyBytes, keptCopyBytes);
+    }
+
+    private static boolean isWorthReclaiming(double freedBytes, double keptBytes) {
+        return freedBytes > MIN_RECLAIMED_BYTES + keptBytes / KEPT_PER_RECLAIMED;
+    }
+
+    /**
+     * Searches the stores that have changed since the last call for deleted or replaced entries and dropped columns. If
+     * it returns true, the caller must dump or checkpoint, and then call {@link #compactDeadData}.
+     */
+    public boolean findDeadData() {
+        wasteful.clear();
+        double deadBytes = 0;
+        for (NamedStore named : NamedStore.allOf(confirmed())) {
+            SortedStore onDisk = isLsm(named) ? named.store() : savedCopies.get(named.store());
+            if (onDisk == null && hasDroppedColumns(named)) {
+                onDisk = checkpointedRows(named.table());
+            }
+            if (onDisk == null || !onDisk.hasRuns() || examined.contains(named.store()) || isBeingBuilt(named)) {
+                continue;
+            }
+            double fraction = Math.max(DeadData.obsoleteFraction(onDisk), droppedFraction(named, onDisk));
+            if (fraction >= MIN_DEAD_FRACTION) {
+                deadBytes += fraction * StoreStatus.of(onDisk).diskBytes();
+                wasteful.add(named.id());
+            } else {
+                examined.add(named.store());
+            }
+        }
+        if (!isWorthReclaiming(deadBytes, copiedBytes)) {
+            wasteful.clear();
+        }
+        return !wasteful.isEmpty();
+    }
+
+    private @Nullable SortedStore checkpointedRows(TableDef table) {
+        return latestCheckpoint()
+                .map(checkpoint -> checkpoint.version().table(table.id()))
+                .map(TableVersion::rows)
+                .orElse(null);
+    }
+
+    /** A build that catches up would have to compare all rewritten runs. */
+    private boolean isBeingBuilt(NamedStore named) {
+        return !named.table().storedIndexes().stream().allMatch(IndexDef::isActive);
+    }
+
+    private static boolean hasDroppedColumns(NamedStore named) {
+        return named.index() == null && named.columnId() == null && named.table().layout().hasDroppedColumns();
+    }
+
+    private static double droppedFraction(NamedStore named, SortedStore onDisk) {
+        return hasDroppedColumns(named)
+                ? DeadData.trimmedFraction(onDisk, named.table().layout()::trim)
+                : 0;
+    }
+
+    /** Recovery may not reach the commit that dropped a column, so its values stay until a checkpoint includes it. */
+    private @Nullable UnaryOperator<byte[]> trimmerOf(NamedStore named) {
+        RowLayout layout = named.table().layout();
+        TableDef saved = checkpoints == null
+                ? named.table()
+                : latestCheckpoint()
+                        .map(latest ->
+                                latest.version().catalog().table(named.table().id()))
+                        .orElse(null);
+        boolean isDurable = saved != null && saved.layout().schemaId() == layout.schemaId();
+        return isDurable && droppedFraction(named, named.store()) > 0 ? layout::trim : null;
+    }
+
+    /** Schedules the compaction of the stores that {@link #findDeadData} has selected. */
+    public void compactDeadData() {
+        compactor.requestFull(NamedStore.allOf(confirmed()).stream()
+                .filter(named -> wasteful.contains(named.id()))
+                .toList());
+        wasteful.clear();
     }
 
     /** Schedules the merge of all layers of the selected tables and their indexes. */
@@ -313,20 +427,22 @@ public final class StoreMaintenance implements AutoCloseable {
         return true;
     }
 
-    /** Rewrites the manifest, with the same CSN, if that frees the inputs of compactions. */
-    public void refreshManifest() {
+    /** Rewrites the manifest, with the same CSN, if that frees the inputs of compactions. Returns whether it did. */
+    public boolean refreshManifest() {
         Checkpoint latest = latestCheckpoint().orElse(null);
         if (latest == null || checkpoints == null) {
-            return;
+            return false;
         }
         Set<Run> current = StoreTransitions.reachableRuns(NamedStore.storesOf(List.of(latest.version())));
         long replacedBytes = latest.runs().stream()
                 .filter(run -> !current.contains(run))
                 .mapToLong(Run::sizeBytes)
                 .sum();
-        if (replacedBytes > (isCompacting() ? MIN_RECLAIMED_BYTES : 0)) {
+        boolean isDue = replacedBytes > (isCompacting() ? MIN_RECLAIMED_BYTES : 0);
+        if (isDue) {
             checkpoints.write(latest.version(), latest.properties());
         }
+        return isDue;
     }
 
     /** Runs all due compactions to completion, and deletes obsolete runs. Writes no manifest. */
@@ -360,13 +476,19 @@ public final class StoreMaintenance implements AutoCloseable {
     /** Deletes the runs that neither readers nor recovery can need. */
     public void sweep() {
         stores.directory().sweep(() -> {
-            Set<SortedStore> roots = currentStores();
-            stores.roots().forEach(holder -> roots.addAll(holder.get()));
-            Set<Run> runs = StoreTransitions.reachableRuns(roots);
+            Set<Run> runs = StoreTransitions.reachableRuns(currentStores());
             runs.addAll(checkpointRuns());
             compactor.started().forEach(compaction -> runs.addAll(compaction.inputRuns()));
+            int currentCount = runs.size();
+            stores.roots().forEach(holder -> runs.addAll(StoreTransitions.reachableRuns(holder.get())));
+            hasExpiringRuns = runs.size() > currentCount;
             return runs;
         });
+    }
+
+    /** Returns whether the last sweep kept runs only for old versions, which may expire without notice. */
+    public boolean hasExpiringRuns() {
+        return hasExpiringRuns;
     }
 
     private Set<Run> checkpointRuns() {

@@ -121,6 +121,15 @@ final class Block extends Page {
         return Math.min(countBelow(key, false), size - 1);
     }
 
+    /** Returns the first child whose first page ends after a file offset, or else the last child. */
+    int childEndingAfter(long offset) {
+        int child = 0;
+        while (child < size - 1 && handle(child, 0).offset() + handle(child, 0).length() <= offset) {
+            child++;
+        }
+        return child;
+    }
+
     @Override
     long heapBytes() {
         return OVERHEAD_BYTES + (2L * size + children.length) * Integer.BYTES + keys.length + values.length;

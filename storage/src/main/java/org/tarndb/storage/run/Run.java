@@ -191,6 +191,17 @@ public final class Run {
         return (long) index.entriesBefore(block) + data(index, block, true).countBelow(key, orEqual);
     }
 
+    /**
+     * Returns the last key of the data block at a fraction of the file's size. Large entries end blocks more often, so
+     * a uniform fraction samples entries in proportion to their size. Reads no data block.
+     */
+    public byte[] keyAt(double fraction) {
+        long offset = (long) (fraction * sizeBytes());
+        Block root = root();
+        Block index = index(root, root.childEndingAfter(offset), true);
+        return index.key(index.childEndingAfter(offset));
+    }
+
     Block root() {
         return cached(rootSlot, 0) instanceof Block root ? root : cache(readRoot(), rootSlot, 0, true);
     }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunWriter;
@@ -35,6 +36,7 @@ public final class Compaction implements AutoCloseable {
 
     private final List<Run> output = new ArrayList<>();
     private List<RunLayer> inputs;
+    private @Nullable UnaryOperator<byte[]> trim;
     private @Nullable RunWriter writer;
 
     /** The key up to which the inputs have been processed, excluding the current slice. */
@@ -74,6 +76,20 @@ public final class Compaction implements AutoCloseable {
         return inputs.isEmpty() ? null : new Compaction(store, space, inputs);
     }
 
+    /**
+     * Returns a compaction that rewrites all runs of a store, or null if there are none. It changes the values of every
+     * store in which it is installed, so their readers must not need the parts that {@code trim} removes.
+     */
+    public static @Nullable Compaction trimming(SortedStore store, StoreSpace space, UnaryOperator<byte[]> trim) {
+        List<RunLayer> inputs = new CompactionPolicy(store, layer -> false).candidates();
+        if (inputs.isEmpty()) {
+            return null;
+        }
+        Compaction compaction = new Compaction(store, space, inputs);
+        compaction.trim = trim;
+        return compaction;
+    }
+
     public long inputBytes() {
         return inputBytes;
     }
@@ -111,8 +127,10 @@ public final class Compaction implements AutoCloseable {
             if (!entries.next()) {
                 return endSlice();
             }
-            if (!atBottom || entries.value() != Run.TOMBSTONE) {
-                writer().add(entries.keyBytes(), entries.keyStart(), entries.keyEnd(), entries.value());
+            byte[] value = entries.value();
+            if (!atBottom || value != Run.TOMBSTONE) {
+                byte[] written = trim == null || value == Run.TOMBSTONE ? value : trim.apply(value);
+                writer().add(entries.keyBytes(), entries.keyStart(), entries.keyEnd(), written);
             }
         }
         return false;
@@ -135,7 +153,8 @@ public final class Compaction implements AutoCloseable {
 
     private boolean isReusable(Run run) {
         KeyRange range = new KeyRange(run.firstKey(), true, run.lastKey(), true);
-        return run.contentBytes() >= space.smallRunBytes()
+        return trim == null
+                && run.contentBytes() >= space.smallRunBytes()
                 && !(atBottom && run.tombstones() > 0)
                 && Arrays.compareUnsigned(position, run.firstKey()) < 0
                 && inputs.stream()
@@ -171,9 +190,6 @@ public final class Compaction implements AutoCloseable {
         List<RunLayer> replacement = new ArrayList<>(inputs.subList(0, finished ? 0 : inputs.size() - 1));
         replacement.addAll(RunLayer.of(runs));
         for (LayerStack stack : StoreTransitions.stacksOf(stores)) {
-            if (finished && stack.indexOf(inputs, true) >= 0) {
-                stack.skippedTombstones.set(0);
-            }
             stack.replace(inputs, replacement, atBottom);
         }
         inputs = replacement;

@@ -17,9 +17,6 @@ final class CompactionPolicy {
     /** All layers are merged when there is one obsolete entry for this many live ones. */
     private static final int LIVE_PER_OBSOLETE = 4;
 
-    /** Skipping this many tombstones takes about as long as the smallest dump and compaction. */
-    private static final long MIN_SKIPPED_TOMBSTONES = 1 << 19;
-
     private final long liveEntries;
     private final Representation representation;
 
@@ -50,8 +47,8 @@ final class CompactionPolicy {
         return !candidates.isEmpty();
     }
 
-    int candidateCount() {
-        return candidates.size();
+    List<RunLayer> candidates() {
+        return candidates;
     }
 
     static long sizeOf(List<RunLayer> layers) {
@@ -62,17 +59,14 @@ final class CompactionPolicy {
         return bytes;
     }
 
-    boolean isSlowedByTombstones() {
-        return reachesBottom
-                && representation.stack().skippedTombstones.get() > Math.max(MIN_SKIPPED_TOMBSTONES, liveEntries);
-    }
-
     /** Returns consecutive layers to merge, newest first, or an empty list. */
     List<RunLayer> choose(boolean all) {
         if (candidates.size() < 2) {
-            return List.of();
+            boolean hasTombstones =
+                    reachesBottom && candidates.get(0).runs.stream().anyMatch(run -> run.tombstones() > 0);
+            return all && hasTombstones ? candidates : List.of();
         }
-        if (all || isSlowedByTombstones() || (reachesBottom && wastesSpace())) {
+        if (all || (reachesBottom && wastesSpace())) {
             return candidates;
         }
         int similar = countSimilarLayers();

@@ -4,7 +4,6 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +17,7 @@ final class LayerStack {
     /** False if the stack has never had layers, in which case the memtables above it contain no tombstones. */
     final boolean layered;
 
-    /** The number of tombstones that scans have skipped in long sequences. */
-    final AtomicLong skippedTombstones = new AtomicLong();
+    final DeadRanges<Representation> deadRanges = new DeadRanges<>();
 
     /** Newest first. */
     private volatile List<Layer> layers;
@@ -48,7 +46,6 @@ final class LayerStack {
     /** Sets the successor and unlinks the predecessor, so that an old version cannot retain a chain of stacks. */
     void setSuccessor(Memtable memtable, Representation target) {
         target.stack().predecessor = new WeakReference<>(this);
-        target.stack().skippedTombstones.set(skippedTombstones.get());
         successor = new Successor(memtable, target);
         WeakReference<LayerStack> reference = predecessor;
         LayerStack previous = reference == null ? null : reference.get();

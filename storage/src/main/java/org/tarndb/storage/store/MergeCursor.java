@@ -2,7 +2,6 @@ package org.tarndb.storage.store;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Run;
@@ -10,10 +9,7 @@ import org.tarndb.storage.run.RunCursor;
 import org.tarndb.storage.tree.Cursor;
 
 /** A cursor that merges layers. For each key, it returns the entry of the newest layer. */
-final class MergeCursor implements Cursor<byte[]> {
-    /** Shorter sequences of tombstones are not reported. */
-    private static final int MIN_REPORTED_TOMBSTONES = 32;
-
+final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representation> {
     /** After this many consecutive entries from one input, the rest of its block is probably next too. */
     private static final int BATCH_STREAK = 2;
 
@@ -21,7 +17,7 @@ final class MergeCursor implements Cursor<byte[]> {
 
     private final List<Cursor<byte[]>> cursors;
     private final int direction;
-    private final @Nullable AtomicLong skippedTombstones;
+    private final @Nullable Representation store;
 
     /** The inputs other than the head that have entries left. Their keys are distinct, and the next one is last. */
     private final Input[] waiting;
@@ -36,12 +32,12 @@ final class MergeCursor implements Cursor<byte[]> {
      * Creates a cursor.
      *
      * @param cursors the inputs, newest first
-     * @param skippedTombstones the counter for skipped tombstones, or null to return them
+     * @param store the store whose layers the inputs are, or null to return tombstones
      */
-    MergeCursor(List<Cursor<byte[]>> cursors, boolean descending, @Nullable AtomicLong skippedTombstones) {
+    MergeCursor(List<Cursor<byte[]>> cursors, boolean descending, @Nullable Representation store) {
         this.cursors = cursors;
         this.direction = descending ? -1 : 1;
-        this.skippedTombstones = skippedTombstones;
+        this.store = store;
         this.waiting = new Input[cursors.size()];
     }
 
@@ -51,25 +47,31 @@ final class MergeCursor implements Cursor<byte[]> {
             throw failure; // Continuing without the failed input would return wrong entries.
         }
         try {
-            return skippedTombstones == null ? advance() : advanceToValue(skippedTombstones);
+            return advance()
+                    && (store == null || !isDead() || store.stack().deadRanges.skip(this, direction < 0));
         } catch (TarnException e) {
             failure = e;
             throw e;
         }
     }
 
-    private boolean advanceToValue(AtomicLong counter) {
-        long skipped = 0;
-        while (advance() && value() == Run.TOMBSTONE) {
-            skipped++;
-        }
-        if (skipped >= MIN_REPORTED_TOMBSTONES) {
-            counter.addAndGet(skipped);
-        }
-        return head != null;
+    @Override
+    public boolean isDead() {
+        return value() == Run.TOMBSTONE;
     }
 
-    private boolean advance() {
+    @Override
+    public Representation state() {
+        return Objects.requireNonNull(store);
+    }
+
+    @Override
+    public void verify(Representation other, DeadRanges.Jump jump) {
+        jump.stopAtChange(other, state(), Objects::nonNull);
+    }
+
+    @Override
+    public boolean advance() {
         Input current = head;
         if (!started) {
             start();

@@ -2,7 +2,6 @@ package org.tarndb.storage.store;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.tree.Cursor;
@@ -52,7 +51,7 @@ record Representation(Memtable memtable, LayerStack stack) {
                 inputs.add(layer.cursor(range, descending));
             }
         }
-        return new MergeCursor(inputs, descending, stack.skippedTombstones);
+        return new MergeCursor(inputs, descending, this);
     }
 
     Cursor<byte[]> uncachedCursor(KeyRange range, boolean descending) {
@@ -66,7 +65,7 @@ record Representation(Memtable memtable, LayerStack stack) {
                             ? runs.uncachedCursor(range, descending)
                             : layer.cursor(range, descending));
         }
-        return new MergeCursor(inputs, descending, new AtomicLong());
+        return new MergeCursor(inputs, descending, this);
     }
 
     /** Returns the same content with the memtable moved into a new stack. */

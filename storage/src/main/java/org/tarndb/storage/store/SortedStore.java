@@ -25,6 +25,9 @@ public final class SortedStore {
 
     private static final SortedStore EMPTY = new SortedStore(Representation.onHeap(Memtable.EMPTY), 0);
 
+    /** Smaller estimates are not worth a search for the first and last live entry. */
+    private static final int MAX_UNVERIFIED_ESTIMATE = 256;
+
     private final long size;
 
     /** Not volatile: every value is immutable and equivalent, and taking a pin makes earlier replacements visible. */
@@ -104,13 +107,28 @@ public final class SortedStore {
 
     /** Estimates the number of entries in a range. The result is exact unless layers override each other. */
     public long estimate(KeyRange range) {
-        long inRange = 0;
-        long total = 0;
-        for (Layer layer : representation.layers()) {
-            inRange += layer.count(range);
-            total += layer.count(KeyRange.all());
+        List<Layer> layers = representation.layers();
+        long total = count(layers, KeyRange.all());
+        long inRange = count(layers, range);
+        if (inRange == total || total == size) {
+            return Math.min(inRange, size);
         }
-        return inRange == total ? size : total == size ? inRange : (long) Math.ceil((double) inRange / total * size);
+        if (inRange > MAX_UNVERIFIED_ESTIMATE) {
+            // The finished jobs of a queue leave their deleted entries at one end of a range.
+            Cursor<byte[]> first = cursor(range, false);
+            Cursor<byte[]> last = cursor(range, true);
+            inRange =
+                    first.next() && last.next() ? count(layers, new KeyRange(first.key(), true, last.key(), true)) : 0;
+        }
+        return (long) Math.ceil((double) inRange / total * size);
+    }
+
+    private static long count(List<Layer> layers, KeyRange range) {
+        long count = 0;
+        for (Layer layer : layers) {
+            count += layer.count(range);
+        }
+        return count;
     }
 
     /** Returns a present or deleted key that no key exceeds, or null if there is none. Reads no file. */

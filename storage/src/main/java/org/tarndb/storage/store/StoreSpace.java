@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.ErrorCode;
@@ -137,9 +138,14 @@ public final class StoreSpace {
 
     /** Returns a copy of a store that lies entirely in this space. Verifies the checksums of the blocks that it reads. */
     public SortedStore copy(SortedStore store, Runnable cancellationCheck) {
+        return copy(store, UnaryOperator.identity(), cancellationCheck);
+    }
+
+    /** Behaves like {@link #copy(SortedStore, Runnable)}, and applies a function to each value. */
+    public SortedStore copy(SortedStore store, UnaryOperator<byte[]> mapper, Runnable cancellationCheck) {
         try (StoreLoader loader = new StoreLoader(this, isOnDisk() ? 0 : Long.MAX_VALUE)) {
             for (Cursor<byte[]> cursor = store.uncachedCursor(KeyRange.all()); cursor.next(); ) {
-                loader.add(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd(), cursor.value());
+                loader.add(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd(), mapper.apply(cursor.value()));
                 if (loader.size() % ENTRIES_BETWEEN_CHECKS == 0) {
                     cancellationCheck.run();
                 }

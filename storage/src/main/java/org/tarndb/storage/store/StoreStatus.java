@@ -10,7 +10,6 @@ import org.tarndb.storage.run.Run;
  * @param compactableLayers the number of layers above the first damaged one
  * @param loadedBytes the estimated heap size of the store on the memory engine
  * @param compactionDebtBytes the size of the layers that are due for compaction
- * @param slowedByTombstones whether scans have spent more time on tombstones than a compaction would take
  */
 public record StoreStatus(
         long heapBytes,
@@ -21,12 +20,11 @@ public record StoreStatus(
         long diskBytes,
         long tombstones,
         long loadedBytes,
-        long compactionDebtBytes,
-        boolean slowedByTombstones) {
+        long compactionDebtBytes) {
     public static StoreStatus of(SortedStore store) {
         long heapBytes = store.heapBytes();
         if (!store.hasRuns()) {
-            return new StoreStatus(heapBytes, 0, 0, 0, 0, 0, 0, heapBytes, 0, false);
+            return new StoreStatus(heapBytes, 0, 0, 0, 0, 0, 0, heapBytes, 0);
         }
         List<Layer> layers = store.representation.stack().layers();
         List<Run> runs = SortedStore.runsOf(layers);
@@ -44,13 +42,12 @@ public record StoreStatus(
         return new StoreStatus(
                 heapBytes,
                 (int) layers.stream().filter(RunLayer.class::isInstance).count(),
-                policy.candidateCount(),
+                policy.candidates().size(),
                 runs.size(),
                 damaged,
                 diskBytes,
                 tombstones,
                 loadedBytes,
-                CompactionPolicy.sizeOf(policy.choose(false)),
-                policy.isSlowedByTombstones());
+                CompactionPolicy.sizeOf(policy.choose(false)));
     }
 }

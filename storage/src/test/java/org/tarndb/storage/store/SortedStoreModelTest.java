@@ -58,6 +58,40 @@ class SortedStoreModelTest {
         }
     }
 
+    /** Repeats scans over long sequences of tombstones, in old and new versions, so that they use dead ranges. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    @Tag("both-tiers")
+    void skipsDeadRangesLikeModel(long seed) {
+        random.setSeed(seed);
+        files.createDirectories(DIRECTORY);
+        versions.add(set(versions.remove(0), 0, KEYS, true));
+        StoreTransitions.freeze(versions.get(0).store);
+        space.dumpFrozen(versions.get(0).store, () -> {});
+        for (int step = 0; step < 100; step++) {
+            int from = random.nextInt(KEYS);
+            boolean adds = random.nextBoolean();
+            versions.add(set(recent(), from, from + 1 + random.nextInt(adds && step % 5 > 0 ? 2 : 300), adds));
+            if (step % 30 == 29) {
+                StoreTransitions.freeze(recent().store);
+            }
+            for (int i = 0; i < 3; i++) {
+                Version version = i == 0 ? versions.get(random.nextInt(versions.size())) : recent();
+                StoreFixture.assertRandomScan(version.model, version.store::cursor, random, this::randomKey);
+            }
+        }
+    }
+
+    private static Version set(Version version, int from, int to, boolean present) {
+        NavigableMap<byte[], byte[]> model = new TreeMap<>(version.model);
+        StoreEditor editor = version.store.edit();
+        for (int i = from; i < to; i++) {
+            byte[] previous = present ? model.put(key(i), SortedStore.NO_VALUE) : model.remove(key(i));
+            editor.change(key(i), previous != null, present ? SortedStore.NO_VALUE : null);
+        }
+        return new Version(editor.build(), model);
+    }
+
     private Set<Run> roots() {
         Set<Run> runs = StoreTransitions.reachableRuns(stores());
         compactions.forEach(compaction -> runs.addAll(compaction.inputRuns()));

@@ -13,6 +13,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreTransitions;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -109,7 +110,7 @@ public final class ChangeApplier {
     private DatabaseVersion applyTo(DatabaseVersion base, Map<Long, PrefetchedRows> prefetched) {
         DatabaseVersion version = truncate(base);
         for (CatalogChange change : changes.catalogChanges()) {
-            version = apply(version, change);
+            version = separateRows(version, apply(version, change), change.tableId());
         }
         changes.requireUnreferenced(version.catalog(), 0);
         WriteSet writeSet = changes.writeSet();
@@ -126,6 +127,20 @@ public final class ChangeApplier {
             version = applyRows(version, table, rows, builtIndexIds, prefetched.get(table.id()));
         }
         return version;
+    }
+
+    /** Gives a table that may have lost a column its own store, so that trimming its rows affects no older version. */
+    private static DatabaseVersion separateRows(DatabaseVersion before, DatabaseVersion after, long tableId) {
+        TableDef old = before.catalog().table(tableId);
+        TableDef table = after.catalog().table(tableId);
+        if (old == null
+                || table == null
+                || !table.layout().hasDroppedColumns()
+                || table.layout().schemaId() == old.layout().schemaId()) {
+            return after;
+        }
+        TableVersion data = requireTable(after, tableId);
+        return after.withTable(tableId, data.withRows(StoreTransitions.fork(data.rows())));
     }
 
     private DatabaseVersion applyRows(

@@ -4,11 +4,11 @@ import java.util.HashSet;
 import java.util.Set;
 import org.tarndb.storage.version.LargeValues;
 import java.util.Arrays;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.DiffCursor;
@@ -87,8 +87,12 @@ final class Rebase {
         if (hasRemovedIndex(from, to)) {
             return null;
         }
-        SortedStore rows =
-                mergeTree(from.rows(), own.rows(), to.rows(), changes.writeSet().changesOf(table.id()));
+        SortedStore written = changes.writeSet().changesOf(table.id());
+        SortedStore rows = mergeTree(
+                from.rows(),
+                own.rows(),
+                to.rows(),
+                diff -> written.get(diff.key()) != null && table.layout().sameVersion(diff.before(), diff.after()));
         LargeValues values = mergeValues(from.largeValues(), own.largeValues(), to.largeValues());
         if (rows == null || values == null) {
             return null;
@@ -103,12 +107,12 @@ final class Rebase {
             IndexDef def = table.index(index.indexId());
             IndexEntries unique = def != null && def.unique() ? table.entries(def) : null;
             SortedStore entries = mergeEntries(unique, fromIndex.entries(), ownIndex.entries(), index.entries());
-            SortedStore written =
+            SortedStore writtenKeys =
                     mergeEntries(unique, fromIndex.writtenKeys(), ownIndex.writtenKeys(), index.writtenKeys());
-            if (entries == null || written == null) {
+            if (entries == null || writtenKeys == null) {
                 return null;
             }
-            result = result.withIndex(index.withEntries(entries).withWrittenKeys(written));
+            result = result.withIndex(index.withEntries(entries).withWrittenKeys(writtenKeys));
         }
         return result;
     }
@@ -120,7 +124,7 @@ final class Rebase {
         for (int id : columnIds) {
             SortedStore merged = own.store(id) == from.store(id)
                     ? to.store(id)
-                    : mergeTree(from.store(id), own.store(id), to.store(id), SortedStore.empty());
+                    : mergeTree(from.store(id), own.store(id), to.store(id), diff -> false);
             if (merged == null) {
                 return null;
             }
@@ -150,7 +154,7 @@ final class Rebase {
      */
     private @Nullable SortedStore mergeEntries(
             @Nullable IndexEntries unique, SortedStore from, SortedStore own, SortedStore to) {
-        SortedStore merged = mergeTree(from, own, to, SortedStore.empty());
+        SortedStore merged = mergeTree(from, own, to, diff -> false);
         if (merged == null || unique == null) {
             return merged;
         }
@@ -166,8 +170,9 @@ final class Rebase {
         return merged;
     }
 
-    /** @param written the transaction's rows, which replace those that a job has filled without a lock */
-    private @Nullable SortedStore mergeTree(SortedStore from, SortedStore own, SortedStore to, SortedStore written) {
+    /** @param isReplaced selects the rows that a job has filled without a lock, and that the transaction replaces */
+    private @Nullable SortedStore mergeTree(
+            SortedStore from, SortedStore own, SortedStore to, Predicate<DiffCursor<byte[]>> isReplaced) {
         if (from == to) {
             return own;
         }
@@ -180,7 +185,7 @@ final class Rebase {
             if (--budget < 0) {
                 return null;
             }
-            if (written.get(diff.key()) == null || !RowLayout.sameVersion(diff.before(), diff.after())) {
+            if (!isReplaced.test(diff)) {
                 editor.change(diff.key(), diff.before() != null, diff.after());
             }
         }

@@ -8,7 +8,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
@@ -98,7 +97,7 @@ final class RowChangeApplier {
             if (LargeValue.isReferencedBy(oldRow) || LargeValue.isReferencedBy(newRow)) {
                 changeLargeValues(oldRow, newRow);
             }
-            if (!indexes.isEmpty() && RowLayout.sameVersion(oldRow, newRow)) {
+            if (!indexes.isEmpty() && table.layout().sameVersion(oldRow, newRow)) {
                 continue; // A fill, which precedes the tasks that read it.
             }
             for (IndexUpdate index : indexes) {

@@ -1,7 +1,5 @@
 package org.tarndb.txn.constraint;
 
-import static org.tarndb.storage.codec.RowLayout.sameVersion;
-
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +101,7 @@ final class ReferenceChecks {
         lockRow(rows, visible.key());
         DatabaseVersion tip = statement.tip();
         byte[] newest = statement.keyedRowIn(tip, rows.table(), visible.key());
-        boolean keepsKey = sameVersion(newest, visible.row())
+        boolean keepsKey = rows.table().layout().sameVersion(newest, visible.row())
                 || (newest != null
                         && Arrays.equals(mapping.keyOf(newest), referencedKey)
                         && !statement
@@ -195,6 +193,6 @@ final class ReferenceChecks {
 
     private boolean isConfirmed(RowLookup rows, FoundRow found) {
         TableVersion table = statement.confirmed().table(rows.table().id());
-        return table != null && sameVersion(table.rows().get(found.key()), found.row());
+        return table != null && rows.table().layout().sameVersion(table.rows().get(found.key()), found.row());
     }
 }

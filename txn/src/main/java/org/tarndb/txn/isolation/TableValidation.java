@@ -1,7 +1,5 @@
 package org.tarndb.txn.isolation;
 
-import static org.tarndb.storage.codec.RowLayout.sameVersion;
-
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +105,7 @@ final class TableValidation {
     }
 
     private void check(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
-        if (sameVersion(before, after)) {
+        if (table.layout().sameVersion(before, after)) {
             return; // A job has filled the row.
         }
         if (wholeTable || reads.rows().contains(key)) {
@@ -148,7 +146,7 @@ final class TableValidation {
     private void checkRange(KeyRange range) {
         DiffCursor<byte[]> changes = to.rows().changesSince(from.rows(), range);
         while (changes.next()) {
-            if (!sameVersion(changes.before(), changes.after())) {
+            if (!table.layout().sameVersion(changes.before(), changes.after())) {
                 throw rowConflict(changes.key());
             }
         }
@@ -167,7 +165,7 @@ final class TableValidation {
         Cursor<byte[]> read = before.cursor(range);
         while (read.next()) {
             byte[] rowKey = index.rowKey(read);
-            if (!sameVersion(from.rows().get(rowKey), to.rows().get(rowKey))) {
+            if (!table.layout().sameVersion(from.rows().get(rowKey), to.rows().get(rowKey))) {
                 throw conflict(index, read.key());
             }
         }

@@ -172,8 +172,11 @@ final class Filler {
             }
             WriteSet.Editor unchanged = WriteSet.EMPTY.edit(tableId);
             for (FilledRow row : rows) {
-                if (Arrays.equals(data.rows().get(row.key), row.before)) {
-                    unchanged.put(row.key, row.after);
+                byte[] stored = data.rows().get(row.key);
+                if (stored != null
+                        && Arrays.equals(
+                                table.layout().trim(stored), table.layout().trim(row.before))) {
+                    unchanged.put(row.key, row.after, true);
                 }
             }
             changes = Changes.ofRows(unchanged.build());

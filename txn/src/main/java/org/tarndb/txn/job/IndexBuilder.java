@@ -1,7 +1,5 @@
 package org.tarndb.txn.job;
 
-import static org.tarndb.storage.codec.RowLayout.sameVersion;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -11,6 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
@@ -361,6 +360,10 @@ final class IndexBuilder {
     private boolean containsRow(DatabaseVersion version, BuildState state, byte[] rowKey) {
         TableVersion table = version.table(state.table().id());
         byte[] row = state.rows().get(rowKey);
-        return table != null && row != null && sameVersion(table.rows().get(rowKey), row);
+        TableDef definition = version.catalog().table(state.table().id());
+        return table != null
+                && definition != null
+                && row != null
+                && definition.layout().sameVersion(table.rows().get(rowKey), row);
     }
 }

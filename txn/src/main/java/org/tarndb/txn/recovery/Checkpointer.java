@@ -49,6 +49,15 @@ public final class Checkpointer implements MaintenanceScheduler {
     /** With more layers, dumps and compactions get equal time. */
     private static final int MAX_LAYERS_FOR_DUMP_PRIORITY = 8;
 
+    /** The search for dead data starts once there has been no commit for this long. */
+    private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The longest time for which commits postpone that search. */
+    private static final long MAX_SEARCH_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The longest time between two sweeps while old versions keep runs. */
+    private static final long MAX_SWEEP_DELAY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private static final class Request {
         private final Runnable action;
         private final boolean awaitsCompaction;
@@ -85,6 +94,16 @@ public final class Checkpointer implements MaintenanceScheduler {
     private long backoffNanos;
     private boolean retryScheduled;
     private boolean snapshotsMayBeStale;
+    private long timerNanos = Waits.NO_DEADLINE;
+    private long timerCsn;
+    private long postponedNanos;
+    private long sweepDelayNanos = QUIET_NANOS;
+
+    /** Whether there have been commits since the last search for dead data. */
+    private volatile boolean searchDue = true;
+
+    /** Whether the thread was woken for more than setting its timer. */
+    private volatile boolean workDue;
 
     private volatile Signal wake = new Signal();
     /** Written under the monitor, so that no request is added after the thread has ended. */
@@ -124,6 +143,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     }
 
     private void wake() {
+        workDue = true;
         wake.set();
     }
 
@@ -156,6 +176,10 @@ public final class Checkpointer implements MaintenanceScheduler {
     public void afterCommit(long bytes) {
         if ((bytesUntilMeasure.addAndGet(-bytes) <= 0 && hasWork(measure())) || isJournalFull()) {
             wake();
+        }
+        if (!searchDue) {
+            searchDue = true;
+            wake.set();
         }
     }
 
@@ -275,6 +299,9 @@ public final class Checkpointer implements MaintenanceScheduler {
     private void runOnce() {
         if (wake.isSet()) {
             wake = new Signal();
+        }
+        if (workDue) {
+            workDue = false;
             for (Request request; (request = requests.peek()) != null; requests.remove()) {
                 serve(request);
             }
@@ -285,8 +312,53 @@ public final class Checkpointer implements MaintenanceScheduler {
             compactFor(env.clock().nanoTime() - startNanos);
         } else if (maintenance.isCompacting()) {
             continueCompaction();
-        } else if (!env.waits().awaitUninterruptibly(wake, retryScheduled ? retryNanos : Waits.NO_DEADLINE)) {
+        } else {
+            awaitWork();
+        }
+    }
+
+    /** Waits for a wake-up, a retry or the timer. An idle database without expiring versions has no timer. */
+    private void awaitWork() {
+        if (searchDue && postponedNanos == 0) {
+            sweepDelayNanos = QUIET_NANOS;
+            postponeSearch();
+        } else if (timerNanos == Waits.NO_DEADLINE && maintenance.hasExpiringRuns()) {
+            sweepDelayNanos = Math.min(MAX_SWEEP_DELAY_NANOS, 2 * sweepDelayNanos);
+            timerNanos = env.clock().deadlineAfter(sweepDelayNanos);
+        }
+        if (env.waits().awaitUninterruptibly(wake, retryScheduled ? retryNanos : timerNanos)) {
+            return;
+        }
+        if (retryScheduled) {
             retryScheduled = false;
+            wake();
+        } else if (pipeline.confirmed().csn() != timerCsn && postponedNanos < MAX_SEARCH_DELAY_NANOS) {
+            postponeSearch();
+        } else {
+            timerNanos = Waits.NO_DEADLINE;
+            postponedNanos = 0;
+            searchDue = false;
+            if (!closing && attempt(this::removeDeadData) != null) {
+                searchDue = true;
+            }
+        }
+    }
+
+    private void postponeSearch() {
+        timerCsn = pipeline.confirmed().csn();
+        timerNanos = env.clock().deadlineAfter(QUIET_NANOS);
+        postponedNanos += QUIET_NANOS;
+    }
+
+    private void removeDeadData() {
+        if (maintenance.findDeadData()) {
+            writeCheckpoint();
+            maintenance.compactDeadData();
+            wake();
+        } else if (lastError != null && maintenance.refreshManifest()) {
+            succeeded();
+            wake();
+        } else if (hasWork(measure()) || maintenance.hasExpiringRuns()) {
             wake();
         }
     }
@@ -350,6 +422,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     private void continueCompaction() {
         pace();
         if (attempt(this::compactStep) != null) {
+            searchDue = true;
             // Free the inputs of the batch's completed compactions, which may be what fills the disk.
             attempt(maintenance::refreshManifest);
             attempt(maintenance::sweep);

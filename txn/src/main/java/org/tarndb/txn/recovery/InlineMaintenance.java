@@ -17,6 +17,9 @@ import org.tarndb.txn.commit.CommitPipeline;
 public final class InlineMaintenance implements MaintenanceScheduler {
     private static final System.Logger LOGGER = System.getLogger(InlineMaintenance.class.getName());
 
+    /** A commit of this size pays for a search for dead data. */
+    private static final long LARGE_COMMIT_BYTES = 1 << 20;
+
     private final Waits waits;
     private final CommitPipeline pipeline;
     private final StoreMaintenance maintenance;
@@ -35,13 +38,15 @@ public final class InlineMaintenance implements MaintenanceScheduler {
 
     @Override
     public void afterCommit(long bytes) {
-        if (bytes < UNKNOWN_BYTES && (bytesUntilMeasure.addAndGet(-bytes) > 0 || !isDumpDue())) {
+        boolean isLarge = bytes >= LARGE_COMMIT_BYTES;
+        if (!isLarge && (bytesUntilMeasure.addAndGet(-bytes) > 0 || !isDumpDue())) {
             return;
         }
         try {
             exclusively(() -> {
-                if (isDumpDue()) {
+                if ((isLarge && maintenance.findDeadData()) || isDumpDue()) {
                     maintenance.dump(false, () -> {});
+                    maintenance.compactDeadData();
                 }
                 maintenance.compact();
             });

@@ -127,7 +127,7 @@ final class TableRewriter {
             throw DuplicateKeys.primaryKeyViolation(after, key);
         }
         StatementValues.Separated separated = statement.values().separate(after, key, null, row);
-        statement.putRow(table, key, LargeValue.attachAll(separated.row(), separated.added()));
+        statement.putRow(table, key, LargeValue.attachAll(separated.row(), separated.added()), false);
     }
 
     /** Applies the changes on a trial basis, because converted values may collide or make an index expression fail. */

@@ -664,17 +664,18 @@ public final class RunningStatement {
     }
 
     /** Adds a row or {@link WriteSet#DELETED} to the write set. Fails like {@link #setWriteSet}. */
-    public void putRow(TableDef table, byte[] key, byte[] row) {
-        setWriteSet(changes().writeSet().put(table.id(), key, row));
+    public void putRow(TableDef table, byte[] key, byte[] row, boolean existed) {
+        setWriteSet(changes().writeSet().put(table.id(), key, row, existed));
     }
 
     /** Replaces the write set, and spills it if it is large. Throws OUT_OF_MEMORY, DISK_FULL or IO_ERROR. */
     public void setWriteSet(WriteSet writeSet) {
         SortSpace sorts = transaction.sorts();
-        if (sorts.stores().hasDirectory() && writeSet.bytes() > sorts.spillBytes()) {
+        boolean isLarge = sorts.stores().hasDirectory() && writeSet.bytes() > sorts.spillBytes();
+        if (isLarge) {
             spillLargestTable(writeSet, sorts);
         }
-        transaction.setChanges(changes().withWriteSet(writeSet));
+        transaction.setChanges(changes().withWriteSet(isLarge ? writeSet.measured() : writeSet));
     }
 
     private void spillLargestTable(WriteSet writeSet, SortSpace sorts) {

@@ -124,7 +124,7 @@ public final class VersionReadView implements ReadView {
                 : new VersionTableView(
                         table,
                         rewritten ? TableVersion.empty() : writeSet.baseIn(version, table.id()),
-                        writeSet.changesOf(table.id()),
+                        writeSet,
                         writeSetIndexes);
     }
 
@@ -136,8 +136,8 @@ public final class VersionReadView implements ReadView {
         if (!staleTables.isEmpty() && staleTables.contains(table.id()) && !writeSet.isTruncated(table.id())) {
             throw staleTableError(table);
         }
-        VersionTableView view = new VersionTableView(
-                table, writeSet.baseIn(version, table.id()), writeSet.changesOf(table.id()), writeSetIndexes);
+        VersionTableView view =
+                new VersionTableView(table, writeSet.baseIn(version, table.id()), writeSet, writeSetIndexes);
         TableReads tableReads = reads == null || writeSet.hasOwnBase(table.id()) ? null : reads.table(table.id());
         return tableReads == null ? view : new ReadTrackingTableView(view, tableReads);
     }

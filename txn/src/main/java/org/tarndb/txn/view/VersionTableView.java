@@ -1,30 +1,33 @@
 package org.tarndb.txn.view;
 
+import java.util.Objects;
 import org.tarndb.storage.version.LargeValues;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.DeadRanges;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.view.WriteSetIndexes.ScanState;
 
 /** A table view over a table version and the transaction's changes to it. */
 final class VersionTableView implements TableView {
-    private static final int SAMPLED_CHANGES = 64;
-
     private final TableDef table;
     private final TableVersion version;
     private final SortedStore changes;
+    private final long addedRows;
     private final WriteSetIndexes writeSetIndexes;
 
-    VersionTableView(TableDef table, TableVersion version, SortedStore changes, WriteSetIndexes writeSetIndexes) {
+    VersionTableView(TableDef table, TableVersion version, WriteSet writeSet, WriteSetIndexes writeSetIndexes) {
         this.table = table;
         this.version = version;
-        this.changes = changes;
+        this.changes = writeSet.changesOf(table.id());
+        this.addedRows = writeSet.addedRows(table.id());
         this.writeSetIndexes = writeSetIndexes;
     }
 
@@ -79,30 +82,23 @@ final class VersionTableView implements TableView {
         IndexEntries entries = table.entries(index);
         SortedStore own = changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes, largeValues());
         return new EntryCursor(
-                entries, changes, entryCursor(index, range, descending), own.cursor(range, descending), descending);
+                entries,
+                new ScanState(activeEntries(index), changes),
+                version.rows(entries),
+                writeSetIndexes,
+                entryCursor(index, range, descending),
+                own.cursor(range, descending),
+                descending);
     }
 
     @Override
     public long count() {
-        return version.rows().size() + countAddedRows(Long.MAX_VALUE);
+        return version.rows().size() + addedRows;
     }
 
     @Override
     public long estimate() {
-        double scale = Math.max(1, (double) changes.size() / SAMPLED_CHANGES);
-        return Math.max(0, version.rows().size() + Math.round(countAddedRows(SAMPLED_CHANGES) * scale));
-    }
-
-    /** Returns the number of insertions minus the number of deletions among the first changes. */
-    private long countAddedRows(long maxChanges) {
-        long count = 0;
-        Cursor<byte[]> changed = changes.cursor(KeyRange.all());
-        for (long i = 0; i < maxChanges && changed.next(); i++) {
-            boolean existed = version.rows().get(changed.key()) != null;
-            boolean exists = changed.value() != WriteSet.DELETED;
-            count += existed == exists ? 0 : exists ? 1 : -1;
-        }
-        return count;
+        return Math.max(0, count());
     }
 
     @Override
@@ -168,9 +164,9 @@ final class VersionTableView implements TableView {
     }
 
     /** A table scan that merges a version's rows with the write set in key order. */
-    private static final class MergingRowCursor implements RowCursor {
+    private final class MergingRowCursor implements RowCursor, DeadRanges.Scan<ScanState> {
         private final Cursor<byte[]> rows;
-        private final Cursor<byte[]> changes;
+        private final Cursor<byte[]> changed;
         private final int direction;
         private boolean hasRow;
         private boolean hasChange;
@@ -180,39 +176,58 @@ final class VersionTableView implements TableView {
         private boolean atRow;
         private boolean atChange;
 
-        MergingRowCursor(Cursor<byte[]> rows, Cursor<byte[]> changes, boolean descending) {
+        MergingRowCursor(Cursor<byte[]> rows, Cursor<byte[]> changed, boolean descending) {
             this.rows = rows;
-            this.changes = changes;
+            this.changed = changed;
             this.direction = descending ? -1 : 1;
             this.current = rows;
             this.hasRow = rows.next();
-            this.hasChange = changes.next();
+            this.hasChange = changed.next();
         }
 
         @Override
         public boolean next() {
-            do {
-                advance();
-                if (!hasRow && !hasChange) {
-                    return false;
-                }
-                int order = !hasRow ? 1 : !hasChange ? -1 : direction * rows.compareKey(changes);
-                atRow = order <= 0;
-                atChange = order >= 0;
-                current = atChange ? changes : rows;
-            } while (atChange && changes.value() == WriteSet.DELETED);
-            return true;
+            return advance()
+                    && (!isDead() || writeSetIndexes.deadRanges(table.id()).skip(this, direction < 0));
         }
 
-        private void advance() {
+        @Override
+        public boolean advance() {
             if (atRow) {
                 hasRow = rows.next();
             }
             if (atChange) {
-                hasChange = changes.next();
+                hasChange = changed.next();
             }
-            atRow = false;
-            atChange = false;
+            int order = !hasRow ? 1 : !hasChange ? -1 : direction * rows.compareKey(changed);
+            atRow = hasRow && order <= 0;
+            atChange = hasChange && order >= 0;
+            current = atChange ? changed : rows;
+            return atRow || atChange;
+        }
+
+        @Override
+        public boolean isDead() {
+            return atChange && changed.value() == WriteSet.DELETED;
+        }
+
+        @Override
+        public void seek(byte[] target) {
+            rows.seek(target);
+            changed.seek(target);
+            atRow = true;
+            atChange = true;
+        }
+
+        @Override
+        public ScanState state() {
+            return new ScanState(version.rows(), changes);
+        }
+
+        @Override
+        public void verify(ScanState other, DeadRanges.Jump jump) {
+            jump.stopAtChange(other.stored(), version.rows(), Objects::nonNull);
+            jump.stopAtChange(other.changes(), changes, row -> row != WriteSet.DELETED);
         }
 
         @Override

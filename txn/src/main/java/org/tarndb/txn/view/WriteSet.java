@@ -18,23 +18,34 @@ public final class WriteSet {
     /** The marker for a deleted row. Compared by reference. */
     public static final byte[] DELETED = SortedStore.NO_VALUE;
 
-    public static final WriteSet EMPTY = new WriteSet(new TableWrites[0], 0);
+    public static final WriteSet EMPTY = new WriteSet(new long[0], new TableWrites[0], 0, 0);
 
     /** The overhead per entry: two array headers and a share of tree nodes that are two-thirds full. */
     private static final long ENTRY_BYTES = 64;
 
-    /** @param base the data that replaces the table's committed data, or null */
-    private record TableWrites(long tableId, @Nullable TableVersion base, SortedStore rows) {
+    /**
+     * @param base the data that replaces the table's committed data, or null
+     * @param addedRows the number of insertions minus the number of deletions
+     * @param heapBytes the size of the rows when they were last changed or measured
+     */
+    private record TableWrites(
+            long tableId, @Nullable TableVersion base, SortedStore rows, long addedRows, long heapBytes) {
         boolean isTruncated() {
             return base == TableVersion.empty();
         }
     }
 
+    /** Parallel to {@code tables}, and much faster to search. */
+    private final long[] tableIds;
+
     private final TableWrites[] tables;
+    private final long heapBytes;
     private final long writtenBytes;
 
-    private WriteSet(TableWrites[] tables, long writtenBytes) {
+    private WriteSet(long[] tableIds, TableWrites[] tables, long heapBytes, long writtenBytes) {
+        this.tableIds = tableIds;
         this.tables = tables;
+        this.heapBytes = heapBytes;
         this.writtenBytes = writtenBytes;
     }
 
@@ -55,12 +66,20 @@ public final class WriteSet {
         return tables[position].rows;
     }
 
+    /** Returns a table's position, or the number of tables. Searches the newest first, as a load writes to those. */
     private int positionOf(long tableId) {
-        int position = 0;
-        while (position < tables.length && tables[position].tableId != tableId) {
-            position++;
+        for (int position = tableIds.length - 1; position >= 0; position--) {
+            if (tableIds[position] == tableId) {
+                return position;
+            }
         }
-        return position;
+        return tableIds.length;
+    }
+
+    /** Returns the number of rows that {@link #put} has inserted into a table, minus those that it has deleted. */
+    long addedRows(long tableId) {
+        int position = positionOf(tableId);
+        return position < tables.length ? tables[position].addedRows : 0;
     }
 
     /** Returns the changes to a table, or an empty store. */
@@ -122,20 +141,29 @@ public final class WriteSet {
         return size;
     }
 
-    /** Returns the estimated heap size. */
+    /** Returns the estimated heap size. It includes spilled changes until {@link #measured} is called. */
     public long bytes() {
-        long bytes = 0;
+        return heapBytes;
+    }
+
+    /** Returns an equal write set whose size reflects the changes that have spilled. */
+    public WriteSet measured() {
+        WriteSet result = this;
         for (TableWrites table : tables) {
-            bytes += table.rows.heapBytes();
+            if (table.rows.heapBytes() != table.heapBytes) {
+                result = result.with(table.tableId, table.rows);
+            }
         }
-        return bytes;
+        return result;
     }
 
     /** Estimates the heap size that this write set does not share with a later one. */
     public long bytesNotIn(WriteSet later) {
         long bytes = 0;
-        for (TableWrites table : tables) {
-            bytes += table.rows.bytesNotIn(later.changesOf(table.tableId));
+        for (int i = 0; i < tables.length; i++) {
+            if (i >= later.tables.length || tables[i] != later.tables[i]) {
+                bytes += changes(i).bytesNotIn(later.changesOf(tableId(i)));
+            }
         }
         return bytes;
     }
@@ -147,7 +175,7 @@ public final class WriteSet {
 
     /** Returns a copy with a table's changed rows replaced. */
     public WriteSet with(long tableId, SortedStore changed) {
-        return with(tableId, ownBase(tableId), changed, 0);
+        return with(tableId, ownBase(tableId), changed, addedRows(tableId), 0);
     }
 
     /** Returns a copy that removes all rows of a table. */
@@ -157,7 +185,7 @@ public final class WriteSet {
 
     /** Returns a copy in which a locked table has other data, such as a job's copy, and no changes. */
     public WriteSet withBase(long tableId, TableVersion base) {
-        return with(tableId, base, SortedStore.empty(), 0);
+        return with(tableId, base, SortedStore.empty(), 0, 0);
     }
 
     /** Returns a copy with all truncations, but with the changed rows of only the selected table IDs. */
@@ -165,7 +193,7 @@ public final class WriteSet {
         WriteSet result = EMPTY;
         for (TableWrites table : tables) {
             if (retained.test(table.tableId)) {
-                result = result.with(table.tableId, table.base, table.rows, 0);
+                result = result.with(table.tableId, table.base, table.rows, table.addedRows, 0);
             } else if (table.isTruncated()) {
                 result = result.truncate(table.tableId);
             }
@@ -173,20 +201,37 @@ public final class WriteSet {
         return result;
     }
 
-    private WriteSet with(long tableId, @Nullable TableVersion base, SortedStore rows, long addedBytes) {
+    private WriteSet with(
+            long tableId, @Nullable TableVersion base, SortedStore rows, long addedRows, long addedBytes) {
         int position = positionOf(tableId);
-        TableWrites[] copy = Arrays.copyOf(tables, Math.max(tables.length, position + 1));
-        copy[position] = new TableWrites(tableId, base, rows);
-        return new WriteSet(copy, writtenBytes + addedBytes);
+        boolean isNew = position == tables.length;
+        long[] ids = tableIds;
+        if (isNew) {
+            ids = Arrays.copyOf(ids, position + 1);
+            ids[position] = tableId;
+        }
+        TableWrites[] copy = Arrays.copyOf(tables, ids.length);
+        copy[position] = new TableWrites(tableId, base, rows, addedRows, rows.heapBytes());
+        long growthBytes = copy[position].heapBytes - (isNew ? 0 : tables[position].heapBytes);
+        return new WriteSet(ids, copy, heapBytes + growthBytes, writtenBytes + addedBytes);
     }
 
-    /** Returns a copy with one row written or deleted. */
-    public WriteSet put(long tableId, byte[] rowKey, byte[] rowOrDeleted) {
+    /**
+     * Returns a copy with one row written or deleted.
+     *
+     * @param existed whether the transaction saw a row with the key, which is locked and so stays in its later views
+     */
+    public WriteSet put(long tableId, byte[] rowKey, byte[] rowOrDeleted, boolean existed) {
         return with(
                 tableId,
                 ownBase(tableId),
                 changesOf(tableId).put(rowKey, rowOrDeleted),
+                addedRows(tableId) + growth(rowOrDeleted, existed),
                 entryBytes(rowKey, rowOrDeleted));
+    }
+
+    private static int growth(byte[] rowOrDeleted, boolean existed) {
+        return (rowOrDeleted == DELETED ? 0 : 1) - (existed ? 1 : 0);
     }
 
     private static long entryBytes(byte[] rowKey, byte[] row) {
@@ -203,6 +248,7 @@ public final class WriteSet {
         private final long tableId;
         private final StoreEditor rows;
         private long added;
+        private long growth;
 
         private Editor(long tableId) {
             this.tableId = tableId;
@@ -213,7 +259,8 @@ public final class WriteSet {
             return rows.get(rowKey);
         }
 
-        public void put(byte[] rowKey, byte[] row) {
+        public void put(byte[] rowKey, byte[] row, boolean existed) {
+            growth += growth(row, existed);
             added += entryBytes(rowKey, row);
             rows.put(rowKey, row);
         }
@@ -223,7 +270,7 @@ public final class WriteSet {
         }
 
         public WriteSet build() {
-            return with(tableId, ownBase(tableId), rows.build(), added);
+            return with(tableId, ownBase(tableId), rows.build(), addedRows(tableId) + growth, added);
         }
     }
 }

@@ -4,10 +4,12 @@ import org.tarndb.storage.version.LargeValues;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.DeadRanges;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.store.StoreSpace;
@@ -17,8 +19,8 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.index.SortSpace;
 
 /**
- * The index entries for the rows in one transaction's write set. Computed on first use and then updated incrementally.
- * Thread-safe.
+ * The index entries for the rows in one transaction's write set, and the key ranges that the write set has emptied.
+ * Computed on first use and then updated incrementally. Thread-safe.
  */
 public final class WriteSetIndexes {
     /**
@@ -29,6 +31,11 @@ public final class WriteSetIndexes {
      */
     private record Cached(
             RowLayout layout, SortedStore changes, LargeValues values, SortedStore entries, SortedStore uncomputable) {}
+
+    /** The committed rows or index entries that a scan reads, and the changed rows that hide some of them. */
+    record ScanState(SortedStore stored, SortedStore changes) {}
+
+    private final Map<Long, DeadRanges<ScanState>> deadRanges = new ConcurrentHashMap<>();
 
     @GuardedBy("lock")
     private final Map<Long, Cached> cache = new HashMap<>();
@@ -67,6 +74,11 @@ public final class WriteSetIndexes {
     /** Returns the index entries, skipping rows for which an index expression fails. */
     public SortedStore computableEntries(IndexEntries index, SortedStore changes, LargeValues values) {
         return cached(index, changes, values).entries;
+    }
+
+    /** Returns the ranges of a table or an index in which the write set hides all committed rows. */
+    DeadRanges<ScanState> deadRanges(long objectId) {
+        return deadRanges.computeIfAbsent(objectId, id -> new DeadRanges<>());
     }
 
     private Cached cached(IndexEntries index, SortedStore changes, LargeValues values) {

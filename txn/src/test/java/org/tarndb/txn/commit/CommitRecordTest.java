@@ -53,7 +53,7 @@ class CommitRecordTest {
             random.nextBytes(key);
             byte[] row = new byte[random.nextInt(300)];
             random.nextBytes(row);
-            writeSet = writeSet.put(1 + random.nextInt(3), key, random.nextInt(4) == 0 ? WriteSet.DELETED : row);
+            writeSet = writeSet.put(1 + random.nextInt(3), key, random.nextInt(4) == 0 ? WriteSet.DELETED : row, false);
         }
         return new Changes(catalog, writeSet, Map.of());
     }

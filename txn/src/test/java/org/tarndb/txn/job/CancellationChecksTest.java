@@ -132,7 +132,7 @@ class CancellationChecksTest {
         WriteSet writeSet = WriteSet.EMPTY;
         for (long a = first; a < first + count; a++) {
             byte[] row = TABLE.layout().encode(new Object[] {a, a + offset});
-            writeSet = writeSet.put(TABLE.id(), TABLE.keyCodec().encode(a), row);
+            writeSet = writeSet.put(TABLE.id(), TABLE.keyCodec().encode(a), row, false);
         }
         prepare(Changes.ofRows(writeSet));
     }

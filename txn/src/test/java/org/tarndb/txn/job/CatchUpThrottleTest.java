@@ -140,7 +140,7 @@ class CatchUpThrottleTest {
     private long delayNanos(long tableId, int rows, int rowBytes) {
         WriteSet.Editor written = WriteSet.EMPTY.edit(tableId);
         for (int i = 0; i < rows; i++) {
-            written.put(new byte[] {(byte) (i >> 8), (byte) i}, new byte[rowBytes]);
+            written.put(new byte[] {(byte) (i >> 8), (byte) i}, new byte[rowBytes], false);
         }
         WriteSet writeSet = written.build();
         return pipeline.writeDelays().stream()
