@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.TemporaryDirectory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code tarn bench compare} command. It fails if a trial fails or if the peers contradict an answer from Tarn. */
@@ -27,7 +28,7 @@ public final class CompareCommand extends BaseCommand {
             names = "--engine",
             split = ",",
             paramLabel = "NAME",
-            description = "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all).")
+            description = "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all), and POSTGRESQL for the TPCC suites.")
     List<Engine> engines = List.of(Engine.TARN, Engine.H2, Engine.HSQLDB, Engine.SQLITE, Engine.DUCKDB);
 
     @Option(
@@ -57,12 +58,16 @@ public final class CompareCommand extends BaseCommand {
             description = "Directory for the tables and the chart (default: target).")
     Path output = Path.of("target");
 
+    @Mixin
+    PostgresPrograms postgres = new PostgresPrograms();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         require(rows >= 1_000, "--rows must be at least 1000");
+        require(!engines.contains(Engine.DERBY), "this command does not support Derby");
         require(
-                !engines.contains(Engine.DERBY) && !engines.contains(Engine.POSTGRESQL),
-                "this command does not support Derby or PostgreSQL");
+                !engines.contains(Engine.POSTGRESQL) || postgres.areInstalled(),
+                "PostgreSQL not found; run testing/install-programs or set --programs");
         require(seconds > 0 && Double.isFinite(seconds), "--seconds must be a positive number");
         require(Set.copyOf(engines).size() == engines.size(), "--engine must not repeat a name");
         require(
@@ -112,7 +117,8 @@ public final class CompareCommand extends BaseCommand {
                     directory.path(),
                     rows,
                     seconds,
-                    patternFilter);
+                    patternFilter,
+                    postgres.programs);
             try (BufferedReader reader = process.inputReader()) {
                 // Lines without a tab come from the JVM, for example from a profiler.
                 reader.lines()

@@ -22,13 +22,17 @@ enum Suite {
     /** Application query patterns on files. One million rows stands for 10,000 and 100,000 orders. */
     PATTERNS,
     /** The 22 queries of TPC-H on files. One million rows stands for scale factor 0.1. */
-    TPCH;
+    TPCH,
+    /** TPC-C-style transactions on unsynced files. One million rows stands for two warehouses of the specified size. */
+    TPCC,
+    /** The same transactions, synced at every commit. */
+    TPCC_SYNC;
 
     Engine.Storage storage() {
         return switch (this) {
             case MEMORY, PLANNING -> Engine.Storage.MEMORY;
-            case FILE, UNCACHED, STARTUP, PATTERNS, TPCH -> Engine.Storage.FILE;
-            case SYNC -> Engine.Storage.SYNCED_FILE;
+            case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC -> Engine.Storage.FILE;
+            case SYNC, TPCC_SYNC -> Engine.Storage.SYNCED_FILE;
         };
     }
 
@@ -39,9 +43,11 @@ enum Suite {
     /** Returns whether the engine can be configured like the others. */
     boolean includes(Engine engine) {
         return switch (this) {
-            case SYNC -> engine != Engine.H2;
+            case SYNC -> engine != Engine.H2 && engine != Engine.POSTGRESQL;
+            case TPCC -> engine == Engine.H2 || TPCC_SYNC.includes(engine);
+            case TPCC_SYNC -> engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL;
             case UNCACHED, PATTERNS -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
-            default -> true;
+            default -> engine != Engine.POSTGRESQL;
         };
     }
 
@@ -57,6 +63,8 @@ enum Suite {
                 case STARTUP -> workloads.startup();
                 case PATTERNS -> Patterns.run(trial);
                 case TPCH -> new Tpch(trial, connection).run();
+                case TPCC -> new Tpcc(trial).run(connection, "file");
+                case TPCC_SYNC -> new Tpcc(trial).run(connection, "fsync");
             }
         }
     }

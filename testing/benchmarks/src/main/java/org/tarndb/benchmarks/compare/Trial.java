@@ -27,6 +27,16 @@ final class Trial {
         void run(PreparedStatement statement, SplittableRandom random) throws SQLException;
     }
 
+    /** The repeated work of one connection. */
+    interface Client {
+        void run(SplittableRandom random) throws SQLException;
+    }
+
+    /** Creates the client for a connection with a zero-based number. */
+    interface ClientFactory {
+        Client create(Connection connection, int number) throws SQLException;
+    }
+
     /** Work that executes statements. */
     interface Task {
         void run() throws SQLException;
@@ -42,33 +52,47 @@ final class Trial {
     private final int timeoutSeconds;
     private final SplittableRandom seeds = new SplittableRandom(42);
 
-    private Trial(Suite suite, Engine engine, Path directory, int rows, double seconds, Pattern patternFilter) {
+    private Trial(
+            Suite suite,
+            Engine engine,
+            Target target,
+            Path directory,
+            int rows,
+            double seconds,
+            Pattern patternFilter) {
         this.suite = suite;
         this.patternFilter = patternFilter;
         this.engine = engine;
-        this.target = engine.createTarget(directory, suite.storage(), suite.cacheMegabytes(rows));
+        this.target = target;
         this.directory = directory;
         this.rows = rows;
         this.millis = seconds * 1000;
         this.timeoutSeconds = 3 + rows / 1_000_000;
     }
 
-    /** Runs a trial. The arguments are the suite, engine, directory, row count, seconds and pattern filter. */
+    /** Runs a trial. The arguments are the suite, engine, directory, rows, seconds, pattern filter and programs. */
     public static void main(String[] args) throws Exception {
         Suite suite = Suite.valueOf(args[0]);
-        suite.run(new Trial(
-                suite,
-                Engine.valueOf(args[1]),
-                Path.of(args[2]),
-                Integer.parseInt(args[3]),
-                Double.parseDouble(args[4]),
-                Pattern.compile(args[5])));
+        Engine engine = Engine.valueOf(args[1]);
+        Path directory = Path.of(args[2]);
+        int rows = Integer.parseInt(args[3]);
+        PostgresPrograms postgres = new PostgresPrograms();
+        postgres.programs = Path.of(args[6]);
+        try (PostgresPrograms.RunningServer server =
+                engine == Engine.POSTGRESQL ? postgres.startPrimary(directory.resolve("postgres")) : null) {
+            Target target = server != null
+                    ? server.target(suite.storage() == Engine.Storage.SYNCED_FILE)
+                    : engine.createTarget(directory, suite.storage(), suite.cacheMegabytes(rows));
+            suite.run(new Trial(
+                    suite, engine, target, directory, rows, Double.parseDouble(args[4]), Pattern.compile(args[5])));
+        }
     }
 
-    /** Returns this trial on an empty database in a subdirectory. */
+    /** Returns this trial on an empty embedded database in a subdirectory. */
     Trial withNewDatabase(String name) throws IOException {
-        return new Trial(
-                suite, engine, Files.createDirectory(directory.resolve(name)), rows, millis / 1000, patternFilter);
+        Path subdirectory = Files.createDirectory(directory.resolve(name));
+        Target empty = engine.createTarget(subdirectory, suite.storage(), suite.cacheMegabytes(rows));
+        return new Trial(suite, engine, empty, subdirectory, rows, millis / 1000, patternFilter);
     }
 
     static double millisSince(long startNanos) {
@@ -82,34 +106,45 @@ final class Trial {
     /** Repeats an operation on several connections and reports its rate, after a warm-up of the same duration. */
     void measureRate(String workload, int threads, int rowsPerOperation, String sql, Operation operation)
             throws SQLException, InterruptedException, ExecutionException {
+        measureRate(workload, "rows/s", threads, rowsPerOperation, (connection, number) -> {
+            PreparedStatement statement = connection.prepareStatement(sql);
+            return random -> operation.run(statement, random);
+        });
+    }
+
+    /** Runs clients on several connections and reports their rate, after a warm-up of the same duration. */
+    void measureRate(String workload, String unit, int threads, int unitsPerRun, ClientFactory factory)
+            throws SQLException, InterruptedException, ExecutionException {
         ExecutorService executor = Executors.newFixedThreadPool(threads);
         // SQLite's cache belongs to the connection, so the warm-up must use the same connections.
-        List<PreparedStatement> statements = new ArrayList<>();
+        List<Connection> connections = new ArrayList<>();
+        List<Client> clients = new ArrayList<>();
         try {
             for (int i = 0; i < threads; i++) {
-                statements.add(target.connect().prepareStatement(sql));
+                connections.add(target.connect());
+                clients.add(factory.create(connections.get(i), i));
             }
-            repeat(executor, statements, operation);
-            report(new Measurement(workload, "rows/s", rowsPerOperation * repeat(executor, statements, operation)));
+            repeat(executor, clients);
+            report(new Measurement(workload, unit, unitsPerRun * repeat(executor, clients)));
         } finally {
             executor.shutdown();
-            for (PreparedStatement statement : statements) {
-                statement.getConnection().close();
+            for (Connection connection : connections) {
+                connection.close();
             }
         }
     }
 
-    /** Runs an operation on each statement for the trial's duration, and returns the operations per second. */
-    private double repeat(ExecutorService executor, List<PreparedStatement> statements, Operation operation)
+    /** Runs each client for the trial's duration, and returns the runs per second. */
+    private double repeat(ExecutorService executor, List<Client> clients)
             throws InterruptedException, ExecutionException {
         long start = System.nanoTime();
         List<Future<Long>> counts = new ArrayList<>();
-        for (PreparedStatement statement : statements) {
+        for (Client client : clients) {
             SplittableRandom random = seeds.split();
             counts.add(executor.submit(() -> {
                 long count = 0;
                 do {
-                    operation.run(statement, random);
+                    client.run(random);
                     count++;
                 } while (millisSince(start) < millis);
                 return count;

@@ -48,6 +48,19 @@ class ComparisonTest {
     }
 
     @Test
+    @Tag("slow")
+    void tpccEndsInConsistentState(@TempDir Path output) throws IOException {
+        StringWriter console = new StringWriter();
+
+        int exitCode = Commands.create(new CompareCommand())
+                .setOut(new PrintWriter(console))
+                .execute("--suite=tpcc", "--engine=tarn,sqlite", "--rows=10000", "--seconds=0.5", "--output=" + output);
+
+        assertEquals(0, exitCode, console::toString);
+        assertTrue(Files.readString(output.resolve("comparison.md")).contains("4 threads | transactions/s |"));
+    }
+
+    @Test
     void summarizesPatterns() {
         Comparison comparison = new Comparison(List.of(Engine.TARN, Engine.H2, Engine.SQLITE));
         Map.of(Engine.TARN, List.of(10, 100), Engine.H2, List.of(5, 20), Engine.SQLITE, List.of(8, 10))
