@@ -7,9 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.storage.env.SimulatedFileSystem.ALWAYS;
 
-import org.tarndb.txn.backup.Salvage;
-import java.util.HexFormat;
-import java.util.Random;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
@@ -20,8 +17,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,6 +50,7 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.backup.BackupLocation;
 import org.tarndb.txn.backup.RecoveryTarget;
+import org.tarndb.txn.backup.Salvage;
 import org.tarndb.txn.check.CheckReport;
 import org.tarndb.txn.check.DirectoryCheck;
 
@@ -287,7 +287,10 @@ class LsmEngineTest {
         bytes[DOCUMENT_BYTES / 2] ^= 1;
         files.setContents(run, bytes);
 
-        assertEquals("XX001", assertThrows(SQLException.class, () -> column("SELECT body FROM doc")).getSQLState());
+        assertEquals(
+                "XX001",
+                assertThrows(SQLException.class, () -> column("SELECT body FROM doc"))
+                        .getSQLState());
         assertEquals(DOCUMENTS, column("SELECT title FROM doc").size());
         assertEquals(DOCUMENTS - 1, column("SELECT body FROM doc WHERE n > 0").size());
         assertTrue(column("CHECK TABLE doc").get(0).contains("checksum mismatch"));
@@ -296,7 +299,10 @@ class LsmEngineTest {
         assertEquals(
                 List.of("rows of table \"doc\" from (id) = (0) through (id) = (0)"),
                 report.ranges().stream().map(Salvage.LostRange::description).toList());
-        assertEquals(List.of(), DirectoryCheck.run(image.env(2), DIRECTORY.resolveSibling("salvaged")).problems());
+        assertEquals(
+                List.of(),
+                DirectoryCheck.run(image.env(2), DIRECTORY.resolveSibling("salvaged"))
+                        .problems());
     }
 
     private void assertRows(long count) throws SQLException {

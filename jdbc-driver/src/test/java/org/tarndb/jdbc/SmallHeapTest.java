@@ -301,7 +301,8 @@ class SmallHeapTest {
         public static void main(String[] args) throws Exception {
             Connection connection = DriverManager.getConnection(args[0]);
             Statement statement = connection.createStatement();
-            boolean exists = connection.getMetaData().getTables(null, null, "t", null).next();
+            boolean exists =
+                    connection.getMetaData().getTables(null, null, "t", null).next();
             for (String sql : exists
                     ? List.of(
                             "CREATE INDEX ON t (length(body))",

@@ -77,7 +77,8 @@ public class SqlScriptTest {
         String database = Files.readString(script).contains("-- @reopen") ? directory.toString() : "mem:" + name;
         run(
                 script,
-                () -> DriverManager.getConnection("jdbc:tarn:" + database + ";default_engine=lsm;memtable_size=200B;large_value_size=3B"));
+                () -> DriverManager.getConnection(
+                        "jdbc:tarn:" + database + ";default_engine=lsm;memtable_size=200B;large_value_size=3B"));
     }
 
     /** Expects the same results if DDL reads tables in the background. */
@@ -89,8 +90,8 @@ public class SqlScriptTest {
         String engine = name.length() % 2 == 0 ? "memory" : "lsm";
         run(
                 SCRIPTS.resolve(name),
-                () -> DriverManager.getConnection(
-                        "jdbc:tarn:" + directory + ";sync=off;online_ddl=prefer;large_value_size=3B;default_engine=" + engine));
+                () -> DriverManager.getConnection("jdbc:tarn:" + directory
+                        + ";sync=off;online_ddl=prefer;large_value_size=3B;default_engine=" + engine));
     }
 
     static List<String> scriptsWithDdl() throws IOException {
@@ -115,7 +116,8 @@ public class SqlScriptTest {
                     .matcher(text)
                     .replaceAll(match -> match.group(1) == null ? "$0" : "$1 ONLINE;");
         }
-        String url = "jdbc:tarn:" + directory.resolve("data") + ";sync=off;online_ddl=require;large_value_size=3B;default_engine=" + engine;
+        String url = "jdbc:tarn:" + directory.resolve("data")
+                + ";sync=off;online_ddl=require;large_value_size=3B;default_engine=" + engine;
         run(Files.writeString(directory.resolve("schema-changes.sql"), text), () -> DriverManager.getConnection(url));
     }
 

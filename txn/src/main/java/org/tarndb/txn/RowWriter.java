@@ -2,8 +2,6 @@ package org.tarndb.txn;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
-import org.tarndb.txn.statement.StatementValues;
-import org.tarndb.storage.codec.LargeValue;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -18,6 +16,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
@@ -37,6 +36,7 @@ import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.StatementValues;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
@@ -393,8 +393,7 @@ public final class RowWriter {
         TableDef current = statement.currentTable(planned);
         for (int i = 0; current != planned && i < planned.columns().size(); i++) {
             SqlType type = planned.columns().get(i).type();
-            Object value =
-                    type.baseType().kind() == TypeKind.ENUM ? read(current, row, i) : null;
+            Object value = type.baseType().kind() == TypeKind.ENUM ? read(current, row, i) : null;
             try {
                 if (value != null) {
                     type.format(value, ZoneOffset.UTC);
@@ -511,12 +510,17 @@ public final class RowWriter {
                 index.compile();
                 // Escaping can double the length of a value in a key.
                 if (newRow != null
-                        && (index.isComputed() || LargeValue.isReferencedBy(newRow) || 2L * newRow.length + rowKey.length > StoreSpace.MAX_KEY_BYTES)) {
+                        && (index.isComputed()
+                                || LargeValue.isReferencedBy(newRow)
+                                || 2L * newRow.length + rowKey.length > StoreSpace.MAX_KEY_BYTES)) {
                     checkedKey(index, rowKey, newRow);
                 }
                 continue;
             }
-            byte[] oldKey = oldRow == null ? null : keyIfConstrained(index, index.keyIfComputable(statement.values().attach(index, oldRow)));
+            byte[] oldKey = oldRow == null
+                    ? null
+                    : keyIfConstrained(
+                            index, index.keyIfComputable(statement.values().attach(index, oldRow)));
             byte[] newKey = newRow == null ? null : keyIfConstrained(index, checkedKey(index, rowKey, newRow));
             if (Arrays.equals(oldKey, newKey)) {
                 continue;

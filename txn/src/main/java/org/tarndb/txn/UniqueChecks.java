@@ -62,7 +62,9 @@ final class UniqueChecks {
         SortedStore own = transaction.changes().writeSet().changesOf(added.table.id());
         byte[] row = own.get(added.rowKey);
         // The statement may have changed the row again.
-        if (row != null && row != WriteSet.DELETED && Arrays.equals(added.index.keyIfComputable(statement.values().attach(added.index, row)), added.key)) {
+        if (row != null
+                && row != WriteSet.DELETED
+                && Arrays.equals(added.index.keyIfComputable(statement.values().attach(added.index, row)), added.key)) {
             checkOwn(added, own);
             checkOthers(added, own);
         }
@@ -72,15 +74,14 @@ final class UniqueChecks {
     byte @Nullable [] findHolder(TableDef table, IndexEntries index, byte[] key) {
         byte[] noRow = {};
         SortedStore own = transaction.changes().writeSet().changesOf(table.id());
-        byte[] holder = own.isEmpty()
-                ? null
-                : DuplicateKeys.findDuplicate(
-                        ownEntries(index, own), index, key, noRow);
+        byte[] holder = own.isEmpty() ? null : DuplicateKeys.findDuplicate(ownEntries(index, own), index, key, noRow);
         return holder != null ? holder : findConflict(statement.tip(), new AddedKey(table, index, key, noRow), own);
     }
 
     private SortedStore ownEntries(IndexEntries index, SortedStore own) {
-        return transaction.writeSetIndexes().computableEntries(index, own, statement.values().in(statement.tip(), index.table()));
+        return transaction
+                .writeSetIndexes()
+                .computableEntries(index, own, statement.values().in(statement.tip(), index.table()));
     }
 
     private void checkOwn(AddedKey added, SortedStore own) {

@@ -2,7 +2,6 @@ package org.tarndb.txn;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
-import org.tarndb.storage.version.DatabaseVersion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;

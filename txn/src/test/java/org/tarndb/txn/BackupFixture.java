@@ -62,7 +62,8 @@ final class BackupFixture implements AutoCloseable {
         this.files = TestDatabase.withTemporaryDirectory(files);
         this.options = TestDatabase.withLargeValues(options).withExternalAccess(ALL);
         this.random = new Random(seed);
-        this.db = TestDatabase.onFiles(seed, files, this.options, JobOptions.DEFAULT, name -> false, TestDatabase.WITH_LARGE_VALUES);
+        this.db = TestDatabase.onFiles(
+                seed, files, this.options, JobOptions.DEFAULT, name -> false, TestDatabase.WITH_LARGE_VALUES);
         this.history = new TreeMap<>(history.headMap(csn(), true));
     }
 

@@ -38,7 +38,13 @@ class BulkTransactionsTest {
     private int clients;
 
     private static TestDatabase open(SimulatedFileSystem image, long seed) {
-        return TestDatabase.onYieldingFiles(seed, image, TestDatabase.withLargeValues(OPTIONS), JobOptions.DEFAULT.withStepRows(10), name -> false, TestDatabase.WITH_LARGE_VALUES);
+        return TestDatabase.onYieldingFiles(
+                seed,
+                image,
+                TestDatabase.withLargeValues(OPTIONS),
+                JobOptions.DEFAULT.withStepRows(10),
+                name -> false,
+                TestDatabase.WITH_LARGE_VALUES);
     }
 
     private void reopen(SimulatedFileSystem image, long seed) {

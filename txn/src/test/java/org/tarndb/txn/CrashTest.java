@@ -135,7 +135,13 @@ class CrashTest {
     private TestStorage storage = TestStorage.MEMORY;
 
     private TestDatabase open(SimulatedFileSystem files) {
-        return TestDatabase.onFiles(1, files, TestDatabase.withLargeValues(storage.options()), BUILD_OPTIONS, name -> false, TestDatabase.WITH_LARGE_VALUES);
+        return TestDatabase.onFiles(
+                1,
+                files,
+                TestDatabase.withLargeValues(storage.options()),
+                BUILD_OPTIONS,
+                name -> false,
+                TestDatabase.WITH_LARGE_VALUES);
     }
 
     /** Runs an action and returns its exception, or null if it succeeded. */

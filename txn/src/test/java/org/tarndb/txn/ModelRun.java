@@ -93,15 +93,18 @@ final class ModelRun {
     private TestDatabase open() {
 
         // A small journal limit triggers automatic checkpoints.
-        DatabaseOptions options = TestDatabase.withLargeValues(TestStorage.forSeed(seed).options())
+        DatabaseOptions options = TestDatabase.withLargeValues(
+                        TestStorage.forSeed(seed).options())
                 .withSync(policy)
                 .withLockTimeout(LOCK_TIMEOUT)
                 .withCheckpointJournalBytes(2_000);
 
         if (onFiles) {
-            return TestDatabase.onYieldingFiles(random.nextLong(), files, options, buildOptions, HELD_THREADS, TestDatabase.WITH_LARGE_VALUES);
+            return TestDatabase.onYieldingFiles(
+                    random.nextLong(), files, options, buildOptions, HELD_THREADS, TestDatabase.WITH_LARGE_VALUES);
         }
-        TestDatabase opened = new TestDatabase(random.nextLong(), options, buildOptions, TestDatabase.WITH_LARGE_VALUES);
+        TestDatabase opened =
+                new TestDatabase(random.nextLong(), options, buildOptions, TestDatabase.WITH_LARGE_VALUES);
         opened.scheduler.holdFutureActors(HELD_THREADS);
         return opened;
     }

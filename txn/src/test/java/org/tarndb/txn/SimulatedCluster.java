@@ -62,8 +62,7 @@ final class SimulatedCluster implements AutoCloseable {
         write((db, transaction) -> transaction.execute(
                 "CREATE TABLE",
                 Cancellation.never(),
-                scope -> scope.schema()
-                        .createTable(TestDatabase.WITH_LARGE_VALUES)));
+                scope -> scope.schema().createTable(TestDatabase.WITH_LARGE_VALUES)));
     }
 
     Node leader() {

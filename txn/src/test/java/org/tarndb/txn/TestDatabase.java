@@ -57,7 +57,8 @@ public final class TestDatabase implements AutoCloseable {
     private static final int LARGE_VALUE_BYTES = 8;
 
     /** Table T with a third column, whose value {@link #row} derives from the others and {@link #decode} verifies. */
-    public static final TableSpec WITH_LARGE_VALUES = table(INTEGER_B, new ColumnDef("LARGE", SqlType.TEXT, true, null));
+    public static final TableSpec WITH_LARGE_VALUES =
+            table(INTEGER_B, new ColumnDef("LARGE", SqlType.TEXT, true, null));
 
     public final DeterministicScheduler scheduler;
     public final ControlledJournal journal = new ControlledJournal();

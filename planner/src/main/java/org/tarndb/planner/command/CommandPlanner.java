@@ -71,7 +71,10 @@ public final class CommandPlanner {
         long violations = 0;
         while (rows.next()) {
             context.cancellation().throwIfCancelled();
-            if (!condition.isSatisfiedBy(table.layout(), view.largeValues().attach(table, rows.row(), condition.columns()::contains), context)) {
+            if (!condition.isSatisfiedBy(
+                    table.layout(),
+                    view.largeValues().attach(table, rows.row(), condition.columns()::contains),
+                    context)) {
                 violations++;
                 firstViolation = firstViolation == null
                         ? "constraint is violated by row " + table.describeKey(rows.key())

@@ -44,8 +44,8 @@ public final class TableChecks {
             @Override
             public boolean reads(int ordinal) {
                 return checks.stream()
-                        .anyMatch(check ->
-                                !check.def.notNull() && check.condition.columns().contains(ordinal));
+                        .anyMatch(check -> !check.def.notNull()
+                                && check.condition.columns().contains(ordinal));
             }
         };
     }

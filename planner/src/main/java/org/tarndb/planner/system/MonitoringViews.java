@@ -3,7 +3,6 @@ package org.tarndb.planner.system;
 import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
-import org.tarndb.storage.catalog.ColumnDef;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;

@@ -1,11 +1,11 @@
 package org.tarndb.storage.catalog;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Supplier;

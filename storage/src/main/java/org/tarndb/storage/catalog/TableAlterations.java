@@ -1,6 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.RowSchemas;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The effects of ALTER TABLE on a table definition. Each method returns a new definition and does not touch rows.

@@ -1,11 +1,11 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.codec.LargeValue;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.JobDef.Task.Kind;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyWriter;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.TarnException;
 
 /**

@@ -1,12 +1,11 @@
 package org.tarndb.storage.check;
 
-import org.tarndb.storage.codec.LargeValue;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import net.jpountz.xxhash.XXHash64;
@@ -18,6 +17,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ReferenceCodec;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -88,7 +88,8 @@ public final class TableCheck {
                 results.add(reportCorruption(
                         key.name(),
                         "foreign key",
-                        () -> ReferenceCheck.check(database, table, version.rows(table, key.columns()::contains), key, cancellation)));
+                        () -> ReferenceCheck.check(
+                                database, table, version.rows(table, key.columns()::contains), key, cancellation)));
             }
         }
         return results;
@@ -405,7 +406,8 @@ public final class TableCheck {
                 if (count % ROWS_BETWEEN_CHECKS == 0) {
                     cancellation.throwIfCancelled();
                 }
-                if (table.layout().isWellFormed(LargeValue.detachAll(cursor.value())) && !codec.hasNull(cursor.value())) {
+                if (table.layout().isWellFormed(LargeValue.detachAll(cursor.value()))
+                        && !codec.hasNull(cursor.value())) {
                     references++;
                     byte[] referencedKey = codec.keyOf(cursor.value());
                     if (referencedKey == null

@@ -1,9 +1,9 @@
 package org.tarndb.storage.codec;
 
-import java.util.ArrayList;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;

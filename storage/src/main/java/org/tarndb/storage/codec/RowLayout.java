@@ -1,11 +1,11 @@
 package org.tarndb.storage.codec;
 
-import java.util.stream.IntStream;
-import java.util.Objects;
-import java.util.function.IntPredicate;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;

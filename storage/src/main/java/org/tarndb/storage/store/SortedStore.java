@@ -1,9 +1,9 @@
 package org.tarndb.storage.store;
 
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.tree.Cursor;

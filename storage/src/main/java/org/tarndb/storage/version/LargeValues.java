@@ -72,9 +72,7 @@ public final class LargeValues {
 
     /** Returns a value with its bytes attached, or null if this version lacks it. */
     public @Nullable LargeValue find(LargeValue value) {
-        return value.isAttached()
-                ? value
-                : value.attach(store(value.columnId()).get(value.key()));
+        return value.isAttached() ? value : value.attach(store(value.columnId()).get(value.key()));
     }
 
     /** Returns a value of this version with its bytes attached. */

@@ -1,6 +1,5 @@
 package org.tarndb.storage.version;
 
-import org.tarndb.storage.catalog.ColumnDef;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -9,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
@@ -27,7 +27,8 @@ public record NamedStore(
         boolean isWrittenKeys,
         @Nullable Integer columnId) {
     /** The identity of a store in all versions. */
-    public record Id(long objectId, boolean isWrittenKeys, @Nullable Integer columnId) {}
+    public record Id(
+            long objectId, boolean isWrittenKeys, @Nullable Integer columnId) {}
 
     public Id id() {
         return new Id(index == null ? table.id() : index.index().id(), isWrittenKeys, columnId);

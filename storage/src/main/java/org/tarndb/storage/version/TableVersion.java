@@ -1,9 +1,9 @@
 package org.tarndb.storage.version;
 
-import org.tarndb.storage.catalog.IndexEntries;
-import java.util.function.IntPredicate;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 

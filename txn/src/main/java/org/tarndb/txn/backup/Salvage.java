@@ -1,15 +1,10 @@
 package org.tarndb.txn.backup;
 
-import java.util.HashMap;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.store.StoreSpace;
-import org.tarndb.storage.store.StoreEditor;
-import org.tarndb.storage.codec.LargeValue;
-import org.tarndb.storage.version.LargeValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +22,7 @@ import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.UserPath;
@@ -41,10 +37,14 @@ import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
@@ -247,7 +247,13 @@ public final class Salvage {
                 IndexEntries codec = table.entries(index);
                 try {
                     SortedStore entries = IndexLoader.entries(
-                            codec, data.rows(codec), SortedStore.empty(), false, space, SortSpace.defaultBytes(), () -> {});
+                            codec,
+                            data.rows(codec),
+                            SortedStore.empty(),
+                            false,
+                            space,
+                            SortSpace.defaultBytes(),
+                            () -> {});
                     if (index.unique() && IndexLoader.findDuplicate(codec, entries, () -> {}) != null) {
                         removeIndex(table, index, "it has duplicate keys");
                         continue;

@@ -308,7 +308,13 @@ public final class ChangeApplier {
                 ? SortedStore.empty()
                 : changes.writeSet().changesOf(index.tableId());
         SortedStore loaded = IndexLoader.entries(
-                def.entries(index), table.rows(def.entries(index)), changed, false, sorts, SortSpace.defaultBytes(), () -> {});
+                def.entries(index),
+                table.rows(def.entries(index)),
+                changed,
+                false,
+                sorts,
+                SortSpace.defaultBytes(),
+                () -> {});
         return new IndexVersion(index.id(), loaded, BuildCursor.END);
     }
 

@@ -79,7 +79,8 @@ abstract sealed class LargeValueChanges {
         }
 
         private StoreEditor editorOf(LargeValue value) {
-            return editors.computeIfAbsent(value.columnId(), id -> before.store(id).edit());
+            return editors.computeIfAbsent(
+                    value.columnId(), id -> before.store(id).edit());
         }
 
         LargeValues build() {

@@ -1,9 +1,8 @@
 package org.tarndb.txn.commit;
 
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
-import org.tarndb.storage.version.LargeValues;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -14,6 +13,7 @@ import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
 

@@ -1,6 +1,5 @@
 package org.tarndb.txn.commit;
 
-import org.tarndb.storage.codec.LargeValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -8,6 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
@@ -155,7 +155,8 @@ final class RowChangeApplier {
 
         void apply(byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
             boolean covered = version.cursor().covers(rowKey);
-            EntryChange change = EntryChange.of(index, before.largeValues(), rowKey, oldRow, newRow, covered && !newlyBuilt);
+            EntryChange change =
+                    EntryChange.of(index, before.largeValues(), rowKey, oldRow, newRow, covered && !newlyBuilt);
             if (change == null) {
                 return;
             }

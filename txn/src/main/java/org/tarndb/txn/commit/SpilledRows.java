@@ -1,7 +1,5 @@
 package org.tarndb.txn.commit;
 
-import org.tarndb.storage.codec.LargeValue;
-import org.tarndb.storage.version.LargeValues;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreLoader;
 import org.tarndb.storage.tree.Cursor;
@@ -21,6 +20,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.index.EntryChange;
@@ -104,7 +104,8 @@ final class SpilledRows {
     DatabaseVersion applyTo(DatabaseVersion version, boolean bounded) {
         TableDef table = tableIn(version);
         TableVersion before = Objects.requireNonNull(version.table(tableId));
-        TableVersion after = before.withRows(Objects.requireNonNull(rowLayer).apply(before.rows())).withLargeValues(valueLayers.apply(before.largeValues()));
+        TableVersion after = before.withRows(Objects.requireNonNull(rowLayer).apply(before.rows()))
+                .withLargeValues(valueLayers.apply(before.largeValues()));
         for (IndexVersion index : before.indexes()) {
             IndexVersion changed = applyTo(index);
             if (changed == null) {
@@ -191,12 +192,18 @@ final class SpilledRows {
                 cancellationCheck.run();
                 byte[] row = rows.value();
                 EntryChange change = EntryChange.of(
-                        index, before.largeValues(), rows.key(), before.rows().get(rows.key()), row == WriteSet.DELETED ? null : row, false);
+                        index,
+                        before.largeValues(),
+                        rows.key(),
+                        before.rows().get(rows.key()),
+                        row == WriteSet.DELETED ? null : row,
+                        false);
                 if (change != null && (index.endsWithRowKey() || cursor.covers(rows.key()))) {
                     sorter.add(rows.key(), adjustment.apply(rows.key(), change));
                 }
             }
-            return sorter.write(cursor, checksUniqueness ? new UniqueCheck(index, existing, before.largeValues()) : entry -> {});
+            return sorter.write(
+                    cursor, checksUniqueness ? new UniqueCheck(index, existing, before.largeValues()) : entry -> {});
         }
     }
 
@@ -226,7 +233,8 @@ final class SpilledRows {
         return true;
     }
 
-    private void checkConcurrentRow(IndexEntries index, SortedStore entries, DiffCursor<byte[]> other, LargeValues values) {
+    private void checkConcurrentRow(
+            IndexEntries index, SortedStore entries, DiffCursor<byte[]> other, LargeValues values) {
         byte[] row = other.after();
         byte[] key = row == null || !index.index().unique() ? null : index.keyIfComputable(values.attach(index, row));
         if (key != null && index.mustBeUnique(key)) {
@@ -268,7 +276,9 @@ final class SpilledRows {
             for (Cursor<byte[]> entries = existing.lookup(key); entries.next(); ) {
                 byte[] holder = index.rowKey(entries);
                 byte[] row = changes.get(holder);
-                if (row == null || (row != WriteSet.DELETED && Arrays.equals(key, index.keyIfComputable(values.attach(index, row))))) {
+                if (row == null
+                        || (row != WriteSet.DELETED
+                                && Arrays.equals(key, index.keyIfComputable(values.attach(index, row))))) {
                     return holder;
                 }
             }

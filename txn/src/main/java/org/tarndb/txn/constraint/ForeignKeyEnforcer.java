@@ -307,7 +307,9 @@ public final class ForeignKeyEnforcer {
         SortedStore before = mapping.key().isActive() ? SortedStore.empty() : keysBefore(mapping, changed);
         Cursor<byte[]> rows = changed.cursor(KeyRange.all());
         while (rows.next()) {
-            byte[] key = rows.value() == WriteSet.DELETED ? null : mapping.referencedBy(statement.values().attachKeys(mapping.referencing(), rows.value()));
+            byte[] key = rows.value() == WriteSet.DELETED
+                    ? null
+                    : mapping.referencedBy(statement.values().attachKeys(mapping.referencing(), rows.value()));
             if (key != null && before.get(key) == null) {
                 addCheck(addedReferences, mapping, key);
             }
@@ -353,8 +355,12 @@ public final class ForeignKeyEnforcer {
         Cursor<byte[]> rows = writeSet.changesOf(tableId).cursor(KeyRange.all());
         while (rows.next()) {
             byte[] oldRow = before.rows().get(rows.key());
-            byte[] oldKey = oldRow == null ? null : mappingBefore.keyOf(statement.values().attachKeys(mappingBefore.referenced(), oldRow));
-            byte[] newKey = rows.value() == WriteSet.DELETED ? null : mapping.keyOf(statement.values().attachKeys(mapping.referenced(), rows.value()));
+            byte[] oldKey = oldRow == null
+                    ? null
+                    : mappingBefore.keyOf(statement.values().attachKeys(mappingBefore.referenced(), oldRow));
+            byte[] newKey = rows.value() == WriteSet.DELETED
+                    ? null
+                    : mapping.keyOf(statement.values().attachKeys(mapping.referenced(), rows.value()));
             if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
                 // The row may have been updated before an online build made its columns a key.
                 statement.lockKey(mapping.referenced(), LockKey.row(tableId, rows.key()), LockMode.KEY_WRITE);

@@ -137,7 +137,8 @@ final class ReferenceChecks {
         RowCursor cursor = rows.scan(KeyRange.all(), false);
         while (cursor.next()) {
             statement.throwIfCancelled();
-            byte[] key = mapping.referencedBy(rows.largeValues().attach(rows.table(), cursor.row(), mapping.key().columns()::contains));
+            byte[] key = mapping.referencedBy(rows.largeValues()
+                    .attach(rows.table(), cursor.row(), mapping.key().columns()::contains));
             if (key != null && !exists(mapping, key, tip)) {
                 throw mapping.missingKeyError(key, new FoundRow(cursor.key(), cursor.row()));
             }

@@ -43,7 +43,12 @@ public final class ReferenceScan {
     public static @Nullable ReferenceScan of(DatabaseVersion version, long tableId, long keyId) {
         ForeignKeyMapping mapping = mappingIn(version.catalog(), tableId, keyId);
         TableVersion table = version.table(tableId);
-        return mapping == null || table == null ? null : new ReferenceScan(mapping, version, table.rows(mapping.referencing(), mapping.key().columns()::contains));
+        return mapping == null || table == null
+                ? null
+                : new ReferenceScan(
+                        mapping,
+                        version,
+                        table.rows(mapping.referencing(), mapping.key().columns()::contains));
     }
 
     /**

@@ -1,6 +1,5 @@
 package org.tarndb.txn.constraint;
 
-import org.tarndb.storage.codec.LargeValue;
 import java.nio.ByteBuffer;
 import java.time.ZoneOffset;
 import java.util.Arrays;
@@ -17,6 +16,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
@@ -145,7 +145,9 @@ final class ReferentialActions {
     private boolean isMatching(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
         StoreEditor cascaded = followed.get(mapping.key().id());
         byte[] rowId = cascaded == null ? null : cascaded.get(referenceId(mapping, removal.key, key));
-        return Arrays.equals(mapping.existingReference(statement.values().attachKeys(mapping.referencing(), current)), removal.key)
+        return Arrays.equals(
+                        mapping.existingReference(statement.values().attachKeys(mapping.referencing(), current)),
+                        removal.key)
                 && (rowId == null || Arrays.equals(rowId, removal.rowId));
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.txn.constraint;
 
-import org.tarndb.storage.version.LargeValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -16,6 +15,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.WriteSet;
@@ -126,7 +126,8 @@ record RowLookup(
             scan(data.rows(), data.rows(), data.largeValues(), skipped, visitor);
             return;
         }
-        boolean stopped = entries != null && !scan(entries.entries(), data.rows(), data.largeValues(), skipped, visitor);
+        boolean stopped =
+                entries != null && !scan(entries.entries(), data.rows(), data.largeValues(), skipped, visitor);
         if (stopped || filter == null || (entries != null && entries.isComplete())) {
             return;
         }
@@ -135,7 +136,9 @@ record RowLookup(
         for (Cursor<byte[]> rows = data.rows().uncachedCursor(unindexed); rows.next(); ) {
             cancellationCheck.run();
             byte[] row = rows.value();
-            if (matches(data.largeValues(), row) && skipped.get(rows.key()) == null && !visitor.test(new FoundRow(rows.key(), row))) {
+            if (matches(data.largeValues(), row)
+                    && skipped.get(rows.key()) == null
+                    && !visitor.test(new FoundRow(rows.key(), row))) {
                 return;
             }
         }
@@ -147,7 +150,8 @@ record RowLookup(
      * @param keys the index entries of {@code rows}, or the rows themselves if there is no index
      * @param skipped a store with the keys of the rows to leave out
      */
-    private boolean scan(SortedStore keys, SortedStore rows, LargeValues values, SortedStore skipped, Predicate<FoundRow> visitor) {
+    private boolean scan(
+            SortedStore keys, SortedStore rows, LargeValues values, SortedStore skipped, Predicate<FoundRow> visitor) {
         for (byte[] prefix : prefixes) {
             Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
             while (cursor.next()) {
@@ -156,9 +160,7 @@ record RowLookup(
                     continue;
                 }
                 byte[] row = index == null ? cursor.value() : requireRow(rows.get(key));
-                if (row != WriteSet.DELETED
-                        && matches(values, row)
-                        && !visitor.test(new FoundRow(key, row))) {
+                if (row != WriteSet.DELETED && matches(values, row) && !visitor.test(new FoundRow(key, row))) {
                     return false;
                 }
             }

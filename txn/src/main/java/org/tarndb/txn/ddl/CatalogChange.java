@@ -1,6 +1,5 @@
 package org.tarndb.txn.ddl;
 
-import org.tarndb.storage.store.SortedStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +24,7 @@ import org.tarndb.storage.codec.RecordCodec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.SequencePosition;

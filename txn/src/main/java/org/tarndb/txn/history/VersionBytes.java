@@ -31,7 +31,9 @@ final class VersionBytes {
     private static long onlyIn(TableVersion older, TableVersion newer) {
         long bytes = older.rows().bytesNotIn(newer.rows());
         for (int columnId : older.largeValues().columnIds()) {
-            bytes += older.largeValues().store(columnId).bytesNotIn(newer.largeValues().store(columnId));
+            bytes += older.largeValues()
+                    .store(columnId)
+                    .bytesNotIn(newer.largeValues().store(columnId));
         }
         for (IndexVersion index : older.indexes()) {
             IndexVersion after = newer.index(index.indexId());

@@ -1,9 +1,9 @@
 package org.tarndb.txn.index;
 
-import org.tarndb.storage.version.LargeValues;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.version.LargeValues;
 
 /**
  * The effect of a row change on an index.
@@ -23,7 +23,12 @@ public record EntryChange(byte @Nullable [] removedKey, byte @Nullable [] writte
      * @throws TarnException SQLSTATE class 22 if an index expression fails
      */
     public static @Nullable EntryChange of(
-            IndexEntries index, LargeValues values, byte[] rowKey, byte @Nullable [] before, byte @Nullable [] after, boolean indexed) {
+            IndexEntries index,
+            LargeValues values,
+            byte[] rowKey,
+            byte @Nullable [] before,
+            byte @Nullable [] after,
+            boolean indexed) {
         byte[] oldRow = values.attachIfPresent(index, before);
         byte[] newRow = values.attachIfPresent(index, after);
         byte[] oldKey = oldRow == null ? null : indexed ? index.key(oldRow) : index.keyIfComputable(oldRow);

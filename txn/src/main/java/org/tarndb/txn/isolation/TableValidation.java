@@ -116,7 +116,8 @@ final class TableValidation {
         for (int i = 0; i < entries.size(); i++) {
             RangeSet read = reads.indexes().get(i).entries();
             IndexEntries index = entries.get(i);
-            if (isRead(read, index, from.largeValues().attachIfPresent(index, before), key) || isRead(read, index, to.largeValues().attachIfPresent(index, after), key)) {
+            if (isRead(read, index, from.largeValues().attachIfPresent(index, before), key)
+                    || isRead(read, index, to.largeValues().attachIfPresent(index, after), key)) {
                 throw conflict("row " + table.describeKey(key) + " in index \"" + index + "\"");
             }
         }

@@ -58,7 +58,9 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
 
     /** Returns the rows after the build cursor, up to a later position, with the values that some indexes read. */
     Cursor<byte[]> rowsUpTo(BuildCursor end, List<IndexEntries> indexes) {
-        return tableVersion.rows(table, ordinal -> indexes.stream().anyMatch(entries -> entries.reads(ordinal))).uncachedCursor(new KeyRange(index.cursor().key(), false, end.key(), true));
+        return tableVersion
+                .rows(table, ordinal -> indexes.stream().anyMatch(entries -> entries.reads(ordinal)))
+                .uncachedCursor(new KeyRange(index.cursor().key(), false, end.key(), true));
     }
 
     /** Returns the key range from the start of the table to {@code end} (inclusive). */

@@ -1,11 +1,11 @@
 package org.tarndb.txn.replica;
 
-import org.tarndb.storage.store.SortedStore;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;

@@ -1,6 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.txn.view.TableView;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -36,6 +35,7 @@ import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
 
 /** The operations of a running statement on constraints. See {@link SchemaEditor} for the locking rules and errors. */

@@ -1,9 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.txn.statement.StatementValues;
-import org.tarndb.storage.codec.LargeValue;
-import org.tarndb.storage.version.LargeValues;
-import org.tarndb.txn.view.TableView;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.tarndb.storage.catalog.CheckDef;
@@ -11,17 +7,21 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.StatementValues;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.TableView;
 
 /** Full-table validation and rewriting for ALTER TABLE. The table must be locked exclusively. */
 final class TableRewriter {

@@ -1,6 +1,5 @@
 package org.tarndb.txn.statement;
 
-import org.tarndb.storage.version.LargeValues;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,6 +22,7 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;

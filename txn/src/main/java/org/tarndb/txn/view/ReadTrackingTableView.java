@@ -1,11 +1,11 @@
 package org.tarndb.txn.view;
 
-import org.tarndb.storage.version.LargeValues;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.isolation.TableReads;
 import org.tarndb.txn.isolation.TableReads.ScanReads;
 

@@ -1,10 +1,10 @@
 package org.tarndb.txn.view;
 
-import org.tarndb.storage.version.LargeValues;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.LargeValues;
 
 /**
  * One table of a {@link ReadView}, with the same thread safety. Later writes, even by the same transaction, are not

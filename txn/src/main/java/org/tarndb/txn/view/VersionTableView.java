@@ -1,6 +1,5 @@
 package org.tarndb.txn.view;
 
-import org.tarndb.storage.version.LargeValues;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -10,6 +9,7 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
 
 /** A table view over a table version and the transaction's changes to it. */
@@ -77,7 +77,8 @@ final class VersionTableView implements TableView {
 
     private EntryCursor mergedEntries(IndexDef index, KeyRange range, boolean descending) {
         IndexEntries entries = table.entries(index);
-        SortedStore own = changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes, largeValues());
+        SortedStore own =
+                changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes, largeValues());
         return new EntryCursor(
                 entries, changes, entryCursor(index, range, descending), own.cursor(range, descending), descending);
     }

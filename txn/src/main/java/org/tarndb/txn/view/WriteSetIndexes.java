@@ -1,6 +1,5 @@
 package org.tarndb.txn.view;
 
-import org.tarndb.storage.version.LargeValues;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,6 +13,7 @@ import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.index.SortSpace;
 
 /**
@@ -74,7 +74,8 @@ public final class WriteSetIndexes {
         try {
             Cached cached = cache.get(index.index().id());
             if (cached == null || cached.layout != index.layout() || changes.size() < cached.changes.size() / 2) {
-                cached = new Cached(index.layout(), SortedStore.empty(), values, SortedStore.empty(), SortedStore.empty());
+                cached = new Cached(
+                        index.layout(), SortedStore.empty(), values, SortedStore.empty(), SortedStore.empty());
             }
             if (cached.changes == changes) {
                 return cached;

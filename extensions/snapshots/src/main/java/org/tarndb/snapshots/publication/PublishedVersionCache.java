@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.publication;
 
-import java.util.stream.Stream;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger;
 import java.util.Collection;
@@ -8,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.publication.PublicationStateFile.Entry;
 import org.tarndb.storage.error.TarnException;
@@ -68,7 +68,9 @@ public final class PublishedVersionCache implements Evictable {
 
     /** Returns the cached rows and large values, whose runs must be kept. */
     synchronized Collection<SortedStore> stores() {
-        return publishedRows.values().stream().flatMap(table -> Stream.concat(Stream.of(table.rows()), table.largeValues().stores().stream())).toList();
+        return publishedRows.values().stream()
+                .flatMap(table -> Stream.concat(Stream.of(table.rows()), table.largeValues().stores().stream()))
+                .toList();
     }
 
     /** Returns whether the snapshot is known to contain exactly the table's rows in {@code version}. */

@@ -58,7 +58,9 @@ final class TableUpdate {
         this.base = staged.metadata();
         TableDef table = requireTable(job, target);
         this.source = new SourceTable(
-                table, requireVersion(job, target).rows(table, column -> true), new RowConverter(table, TableIdentity.fieldIds(base)));
+                table,
+                requireVersion(job, target).rows(table, column -> true),
+                new RowConverter(table, TableIdentity.fieldIds(base)));
         this.schema = source.converter().schema();
         this.identity =
                 new TableIdentity(new TableOwner(job.databaseId(), job.version().catalog(), table), schema);
@@ -171,7 +173,12 @@ final class TableUpdate {
     private Changes changes(List<LiveFile> published, @Nullable TableVersion cachedRows) {
         return cachedRows != null
                 ? new TreeDiffChanges(
-                        cachedRows.rows(source.table(), column -> true), source, layout, staged.table().spec(), files, progress)
+                        cachedRows.rows(source.table(), column -> true),
+                        source,
+                        layout,
+                        staged.table().spec(),
+                        files,
+                        progress)
                 : new FileScanChanges(source, files, published, progress);
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer.simple;
 
-import org.tarndb.storage.codec.LargeValue;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +17,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;

@@ -141,7 +141,9 @@ public record LockRows(Plan input, Locks locks) implements Plan.Unary {
                     }
                 }
             }
-            return newer == values ? values : recheck.apply(values, newer, context.scope().rows(), context);
+            return newer == values
+                    ? values
+                    : recheck.apply(values, newer, context.scope().rows(), context);
         }
 
         @Override

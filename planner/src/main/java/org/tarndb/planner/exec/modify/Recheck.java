@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.modify;
 
-import org.tarndb.txn.RowWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -18,6 +17,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.RowWriter;
 
 /**
  * The evaluation of a plan's output row for newer versions of its locked table rows, at READ COMMITTED. As in
@@ -138,7 +138,8 @@ public final class Recheck {
      * @param newer a copy of that row with the newer encoded keys and rows
      */
     @Nullable
-    Object @Nullable [] apply(@Nullable Object[] original, @Nullable Object[] newer, RowWriter rows, EvaluationContext context) {
+    Object @Nullable [] apply(
+            @Nullable Object[] original, @Nullable Object[] newer, RowWriter rows, EvaluationContext context) {
         @Nullable Object[] before = fromRow(original, rows);
         @Nullable Object[] after = fromRow(newer, rows);
         for (Condition condition : conditions) {
@@ -171,7 +172,8 @@ public final class Recheck {
         for (LockedTable table : tables) {
             if (values[table.rowOutput] instanceof byte[] row) {
                 for (int i = 0; i < table.table.columns().size(); i++) {
-                    from[table.firstColumn + i] = used.get(table.firstColumn + i) ? rows.read(table.table, row, i) : null;
+                    from[table.firstColumn + i] =
+                            used.get(table.firstColumn + i) ? rows.read(table.table, row, i) : null;
                 }
                 from[table.endColumn() - 2] = values[table.keyOutput];
                 from[table.endColumn() - 1] = row;

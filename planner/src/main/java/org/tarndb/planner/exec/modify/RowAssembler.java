@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.modify;
 
-import org.tarndb.storage.codec.LargeValue;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
@@ -11,6 +10,7 @@ import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -144,7 +144,9 @@ public final class RowAssembler {
             }
             bytes += values[i] instanceof String text
                     ? text.length()
-                    : values[i] instanceof byte[] data ? data.length : values[i] instanceof LargeValue large ? large.sizeBytes() : 0;
+                    : values[i] instanceof byte[] data
+                            ? data.length
+                            : values[i] instanceof LargeValue large ? large.sizeBytes() : 0;
         }
         if (bytes > MAX_ROW_BYTES) {
             throw new TarnException(

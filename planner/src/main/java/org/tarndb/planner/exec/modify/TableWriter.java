@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.modify;
 
-import org.tarndb.storage.codec.LargeValue;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
@@ -10,6 +9,7 @@ import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableModify.OnConflict;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.RowWriter;

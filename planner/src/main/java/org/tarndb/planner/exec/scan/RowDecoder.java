@@ -1,7 +1,5 @@
 package org.tarndb.planner.exec.scan;
 
-import org.tarndb.storage.codec.LargeValue;
-import org.tarndb.storage.version.LargeValues;
 import java.util.List;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -11,11 +9,13 @@ import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.version.LargeValues;
 
 /** A decoder for table rows. Not thread-safe. */
 final class RowDecoder implements ScanDecoder {

@@ -1,9 +1,7 @@
 package org.tarndb.planner.exec.scan;
 
-import org.tarndb.storage.codec.KeyCodec;
-import org.tarndb.storage.catalog.IndexEntries;
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -12,7 +10,9 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.RowCursor;
@@ -89,8 +89,12 @@ public record TableScan(
                 order.descending() ? KeyRanges.reversed(ranges) : ranges,
                 range -> order.merges()
                         ? withRows(view, merge(view, keys))
-                        : order.groupParts() > 0 ? withRows(view, firstOfEachGroup(view, range)) : open(view, range, indexOnly),
-                index != null && indexOnly ? new EntryDecoder(table, index, columns) : new RowDecoder(table, view.largeValues(), columns),
+                        : order.groupParts() > 0
+                                ? withRows(view, firstOfEachGroup(view, range))
+                                : open(view, range, indexOnly),
+                index != null && indexOnly
+                        ? new EntryDecoder(table, index, columns)
+                        : new RowDecoder(table, view.largeValues(), columns),
                 filter);
     }
 
@@ -123,7 +127,9 @@ public record TableScan(
                     KeyRange rest = order.descending()
                             ? new KeyRange(range.from(), true, prefix, false)
                             : new KeyRange(next, true, range.to(), false);
-                    if (order.descending() ? range.from() != null && !KeyRanges.precedes(range.from(), prefix) : !KeyRanges.precedes(next, range.to())) {
+                    if (order.descending()
+                            ? range.from() != null && !KeyRanges.precedes(range.from(), prefix)
+                            : !KeyRanges.precedes(next, range.to())) {
                         return false;
                     }
                     group = open(view, rest, true);

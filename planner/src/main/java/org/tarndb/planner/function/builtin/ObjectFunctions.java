@@ -1,6 +1,5 @@
 package org.tarndb.planner.function.builtin;
 
-import org.tarndb.storage.codec.RowLayout;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.NamedOid;
@@ -307,7 +307,8 @@ final class ObjectFunctions implements FunctionLibrary {
         IndexDef index = table.index(relation.index().id());
         return index == null || !index.isActive()
                 ? 0
-                : view.estimate(index, KeyRange.all()) * averageBytes(view.scanEntries(index, KeyRange.all(), false), table.layout());
+                : view.estimate(index, KeyRange.all())
+                        * averageBytes(view.scanEntries(index, KeyRange.all(), false), table.layout());
     }
 
     private static long averageBytes(RowCursor rows, RowLayout layout) {

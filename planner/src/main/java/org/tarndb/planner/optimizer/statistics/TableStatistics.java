@@ -1,40 +1,39 @@
 package org.tarndb.planner.optimizer.statistics;
 
-import org.tarndb.storage.codec.LargeValue;
-import org.tarndb.planner.expr.Call;
-import org.tarndb.planner.expr.NormalForm;
-import org.tarndb.planner.expr.ParameterRef;
-import org.tarndb.planner.expr.ColumnRef;
-import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.optimizer.predicate.ImplicationProver;
-import org.tarndb.planner.optimizer.predicate.ScanConditions;
-import org.tarndb.planner.optimizer.predicate.KeyAccess;
-import org.tarndb.planner.function.EvaluationContext;
-import java.util.function.ToDoubleBiFunction;
-import java.util.BitSet;
-import java.util.concurrent.ConcurrentHashMap;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.optimizer.predicate.ImplicationProver;
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
+import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
-import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
@@ -117,27 +116,27 @@ public final class TableStatistics {
     }
 
     private List<KeyAccess> findSearches(TableDef table, List<Expr> conjuncts) {
-            ScanConditions conditions = ScanConditions.of(
-                    conjuncts.stream()
-                            .map(conjunct -> matchExpressions(conjunct, terms(table)))
-                            .toList(),
-                    terms(table));
-            KeyAccess primary = conditions.access(table, null);
-            List<KeyAccess> all = new ArrayList<>(List.of(primary));
-            for (IndexDef index : primary.isUniqueLookup() ? List.<IndexDef>of() : table.indexes()) {
-                List<Expr> predicate = index.isActive() ? terms(table).predicate(index) : null;
-                if (predicate != null && (predicate.isEmpty() || implies(table, conjuncts, predicate))) {
-                    KeyAccess access = conditions.access(table, index);
-                    access = access.without(access.residual().stream()
-                            .filter(condition -> !predicate.isEmpty() && implies(table, predicate, List.of(condition)))
-                            .toList());
-                    if (access.isUniqueLookup()) {
-                        return List.of(primary, access);
-                    }
-                    all.add(access);
+        ScanConditions conditions = ScanConditions.of(
+                conjuncts.stream()
+                        .map(conjunct -> matchExpressions(conjunct, terms(table)))
+                        .toList(),
+                terms(table));
+        KeyAccess primary = conditions.access(table, null);
+        List<KeyAccess> all = new ArrayList<>(List.of(primary));
+        for (IndexDef index : primary.isUniqueLookup() ? List.<IndexDef>of() : table.indexes()) {
+            List<Expr> predicate = index.isActive() ? terms(table).predicate(index) : null;
+            if (predicate != null && (predicate.isEmpty() || implies(table, conjuncts, predicate))) {
+                KeyAccess access = conditions.access(table, index);
+                access = access.without(access.residual().stream()
+                        .filter(condition -> !predicate.isEmpty() && implies(table, predicate, List.of(condition)))
+                        .toList());
+                if (access.isUniqueLookup()) {
+                    return List.of(primary, access);
                 }
+                all.add(access);
             }
-            return all;
+        }
+        return all;
     }
 
     /** Replaces a call such as {@code data ->> ?} with the indexed expression that it equals for the current values. */
@@ -175,8 +174,8 @@ public final class TableStatistics {
         BitSet columns = new BitSet();
         conclusions.forEach(conclusion -> Exprs.collectColumns(conclusion, columns));
         Expr premise = Logical.and(conditions.stream()
-                .filter(condition ->
-                        Exprs.contains(condition, node -> node instanceof ColumnRef column && columns.get(column.index())))
+                .filter(condition -> Exprs.contains(
+                        condition, node -> node instanceof ColumnRef column && columns.get(column.index())))
                 .toList());
         Expr conclusion = Logical.and(conclusions);
         return !premise.equals(Literal.TRUE)
@@ -191,7 +190,10 @@ public final class TableStatistics {
 
     /** Returns a guarded count, or the fallback if it needs unknown values. */
     double observe(
-            TableDef table, Object key, ToDoubleBiFunction<TableView, EvaluationContext> count, DoubleSupplier fallback) {
+            TableDef table,
+            Object key,
+            ToDoubleBiFunction<TableView, EvaluationContext> count,
+            DoubleSupplier fallback) {
         if (current.catalog().table(table.id()) != table) {
             return guards.estimate(key, false, (view, values) -> count.applyAsDouble(view(table), values), fallback);
         }
@@ -417,5 +419,4 @@ public final class TableStatistics {
         }
         return number;
     }
-
 }
