@@ -1,7 +1,6 @@
 package org.tarndb.txn.view;
 
 import java.util.Objects;
-import org.tarndb.storage.version.LargeValues;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -12,6 +11,7 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.view.WriteSetIndexes.ScanState;
 
@@ -80,7 +80,8 @@ final class VersionTableView implements TableView {
 
     private EntryCursor mergedEntries(IndexDef index, KeyRange range, boolean descending) {
         IndexEntries entries = table.entries(index);
-        SortedStore own = changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes, largeValues());
+        SortedStore own =
+                changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes, largeValues());
         return new EntryCursor(
                 entries,
                 new ScanState(activeEntries(index), changes),
