@@ -1,7 +1,5 @@
 package org.tarndb.txn;
 
-import static org.tarndb.storage.codec.RowLayout.sameVersion;
-
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +60,9 @@ final class UniqueChecks {
         SortedStore own = transaction.changes().writeSet().changesOf(added.table.id());
         byte[] row = own.get(added.rowKey);
         // The statement may have changed the row again.
-        if (row != null && row != WriteSet.DELETED && Arrays.equals(added.index.keyIfComputable(statement.values().attach(added.index, row)), added.key)) {
+        if (row != null
+                && row != WriteSet.DELETED
+                && Arrays.equals(added.index.keyIfComputable(statement.values().attach(added.index, row)), added.key)) {
             checkOwn(added, own);
             checkOthers(added, own);
         }
@@ -72,15 +72,14 @@ final class UniqueChecks {
     byte @Nullable [] findHolder(TableDef table, IndexEntries index, byte[] key) {
         byte[] noRow = {};
         SortedStore own = transaction.changes().writeSet().changesOf(table.id());
-        byte[] holder = own.isEmpty()
-                ? null
-                : DuplicateKeys.findDuplicate(
-                        ownEntries(index, own), index, key, noRow);
+        byte[] holder = own.isEmpty() ? null : DuplicateKeys.findDuplicate(ownEntries(index, own), index, key, noRow);
         return holder != null ? holder : findConflict(statement.tip(), new AddedKey(table, index, key, noRow), own);
     }
 
     private SortedStore ownEntries(IndexEntries index, SortedStore own) {
-        return transaction.writeSetIndexes().computableEntries(index, own, statement.values().in(statement.tip(), index.table()));
+        return transaction
+                .writeSetIndexes()
+                .computableEntries(index, own, statement.values().in(statement.tip(), index.table()));
     }
 
     private void checkOwn(AddedKey added, SortedStore own) {
@@ -119,7 +118,7 @@ final class UniqueChecks {
     }
 
     private boolean isConfirmed(AddedKey added, byte[] holder, byte[] row) {
-        return sameVersion(statement.rowIn(statement.confirmed(), added.table, holder), row);
+        return added.table.layout().sameVersion(statement.rowIn(statement.confirmed(), added.table, holder), row);
     }
 
     /** Returns the row key of another row with the unique key, ignoring rows in the write set, or null. */

@@ -1,7 +1,5 @@
 package org.tarndb.txn.constraint;
 
-import static org.tarndb.storage.codec.RowLayout.sameVersion;
-
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +101,7 @@ final class ReferenceChecks {
         lockRow(rows, visible.key());
         DatabaseVersion tip = statement.tip();
         byte[] newest = statement.keyedRowIn(tip, rows.table(), visible.key());
-        boolean keepsKey = sameVersion(newest, visible.row())
+        boolean keepsKey = rows.table().layout().sameVersion(newest, visible.row())
                 || (newest != null
                         && Arrays.equals(mapping.keyOf(newest), referencedKey)
                         && !statement
@@ -137,7 +135,8 @@ final class ReferenceChecks {
         RowCursor cursor = rows.scan(KeyRange.all(), false);
         while (cursor.next()) {
             statement.throwIfCancelled();
-            byte[] key = mapping.referencedBy(rows.largeValues().attach(rows.table(), cursor.row(), mapping.key().columns()::contains));
+            byte[] key = mapping.referencedBy(rows.largeValues()
+                    .attach(rows.table(), cursor.row(), mapping.key().columns()::contains));
             if (key != null && !exists(mapping, key, tip)) {
                 throw mapping.missingKeyError(key, new FoundRow(cursor.key(), cursor.row()));
             }
@@ -195,6 +194,6 @@ final class ReferenceChecks {
 
     private boolean isConfirmed(RowLookup rows, FoundRow found) {
         TableVersion table = statement.confirmed().table(rows.table().id());
-        return table != null && sameVersion(table.rows().get(found.key()), found.row());
+        return table != null && rows.table().layout().sameVersion(table.rows().get(found.key()), found.row());
     }
 }
