@@ -1,23 +1,23 @@
 package org.tarndb.txn;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.txn.job.ManualBuild.Outcome.DUPLICATE;
 import static org.tarndb.txn.job.ManualBuild.Outcome.PREPARED;
 import static org.tarndb.txn.job.ManualBuild.Outcome.RETRY;
 import static org.tarndb.txn.job.ManualBuild.Outcome.WAIT;
 
-import org.tarndb.storage.testkit.Call;
 import java.util.ArrayList;
 import java.util.List;
-import org.tarndb.storage.env.Signal;
-import org.tarndb.txn.commit.WriteDelay;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.BuildFixture.Writer;
+import org.tarndb.txn.commit.WriteDelay;
 import org.tarndb.txn.job.JobOptions;
 
 /** Tests that a build step catches up with changes made during its scan. */
