@@ -1,5 +1,7 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.tarndb.planner.function.AggregateFunction;
+import org.tarndb.planner.algebra.OpaqueAggregate;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -33,7 +35,15 @@ import org.tarndb.storage.type.SqlType;
  * is not used because it miscounts the columns of semi joins and drops volatile expressions.
  */
 public final class ColumnPruner {
-    private ColumnPruner() {}
+    private static final ColumnPruner ALL_ROWS = new ColumnPruner(false);
+    private static final ColumnPruner DISTINCT_ROWS = new ColumnPruner(true);
+
+    /** Whether the consumer does not care how often each row occurs. */
+    private final boolean ignoresDuplicates;
+
+    private ColumnPruner(boolean ignoresDuplicates) {
+        this.ignoresDuplicates = ignoresDuplicates;
+    }
 
     /** A pruned relation and the original fields that it still has, in their original order. */
     private record Pruned(RelNode rel, ImmutableBitSet kept) {
@@ -44,10 +54,13 @@ public final class ColumnPruner {
 
     /** Prunes the inputs of a relation, leaving its own output columns unchanged. */
     public static RelNode prune(RelNode root) {
-        return prune(root, ImmutableBitSet.range(Rels.width(root))).rel;
+        return ALL_ROWS.prune(root, ImmutableBitSet.range(Rels.width(root))).rel;
     }
 
-    private static Pruned prune(RelNode rel, ImmutableBitSet used) {
+    private Pruned prune(RelNode rel, ImmutableBitSet used) {
+        if (ignoresDuplicates && (Rels.isVolatile(rel) || rel instanceof Sort || rel instanceof OperatorRel || rel instanceof Correlate)) {
+            return ALL_ROWS.prune(rel, used);
+        }
         if (rel instanceof Project project) {
             return project(project, used);
         }
@@ -79,24 +92,24 @@ public final class ColumnPruner {
         return new Pruned(Rels.select(Rels.mapInputs(rel, ColumnPruner::prune), IntStream.of(used.toArray())), used);
     }
 
-    private static RelNode exactly(RelNode rel, ImmutableBitSet used) {
+    private RelNode exactly(RelNode rel, ImmutableBitSet used) {
         Pruned pruned = prune(rel, used);
         return Rels.select(pruned.rel, IntStream.of(used.toArray()).map(pruned.kept::indexOf));
     }
 
     /** Returns whether a join only adds unused columns to each left row. */
-    private static boolean isUnused(BiRel rel, ImmutableBitSet used) {
+    private boolean isUnused(BiRel rel, ImmutableBitSet used) {
         if (used.length() > Rels.width(rel.getLeft())) {
             return false;
         }
         boolean keepsRows = rel instanceof Join join
-                ? join.getJoinType() == JoinRelType.LEFT && ColumnFacts.hasSingleMatches(join)
+                ? join.getJoinType() == JoinRelType.LEFT && (ignoresDuplicates || ColumnFacts.hasSingleMatches(join))
                 : ((Correlate) rel).getJoinType().projectsRight() && Rels.hasOneRow(rel.getRight());
         return keepsRows && !Rels.isVolatile(rel) && Rels.isRepeatable(rel.getRight());
     }
 
     /** Replaces the unused input columns with NULL, because the operator refers to the others by index. */
-    private static Pruned operator(OperatorRel operator, ImmutableBitSet read, ImmutableBitSet used) {
+    private Pruned operator(OperatorRel operator, ImmutableBitSet read, ImmutableBitSet used) {
         RelNode input = operator.getInput(0);
         int width = Rels.width(input);
         if (Rels.width(operator) > width && used.length() <= width && Rels.isRepeatable(operator)) {
@@ -113,7 +126,7 @@ public final class ColumnPruner {
         return new Pruned(Rels.select(rel, IntStream.of(used.toArray())), used);
     }
 
-    private static Pruned filter(Filter filter, ImmutableBitSet needed) {
+    private Pruned filter(Filter filter, ImmutableBitSet needed) {
         if (filter.getInput() instanceof TableScan && !Rels.isVolatile(filter)) {
             // The filter stays next to the scan, where it can become key bounds.
             return new Pruned(Rels.select(filter, IntStream.of(needed.toArray())), needed);
@@ -122,7 +135,7 @@ public final class ColumnPruner {
         return new Pruned(Rels.filter(input.rel, List.of(input.remap(filter.getCondition()))), input.kept);
     }
 
-    private static Pruned project(Project project, ImmutableBitSet used) {
+    private Pruned project(Project project, ImmutableBitSet used) {
         List<RexNode> all = project.getProjects();
         List<Integer> fields = IntStream.range(0, all.size())
                 .filter(field -> used.get(field) || !RexUtil.isDeterministic(all.get(field)))
@@ -134,11 +147,12 @@ public final class ColumnPruner {
                 Rels.projectNodes(input.rel, kept.stream().map(input::remap).toList()), ImmutableBitSet.of(fields));
     }
 
-    private static Pruned join(BiRel rel, ImmutableBitSet needed) {
+    private Pruned join(BiRel rel, ImmutableBitSet needed) {
         int leftWidth = Rels.width(rel.getLeft());
         ImmutableBitSet leftFields = ImmutableBitSet.range(leftWidth);
         Pruned left = prune(rel.getLeft(), needed.intersect(leftFields));
-        Pruned right = prune(rel.getRight(), needed.except(leftFields).shift(-leftWidth));
+        boolean testsExistence = rel instanceof Join join && !join.getJoinType().projectsRight() && !Rels.isVolatile(join);
+        Pruned right = (testsExistence ? DISTINCT_ROWS : this).prune(rel.getRight(), needed.except(leftFields).shift(-leftWidth));
         ImmutableBitSet both = left.kept.union(right.kept.shift(leftWidth));
         RelNode pruned = rel instanceof Join join
                 ? Rels.join(
@@ -148,31 +162,32 @@ public final class ColumnPruner {
     }
 
     /** Removes unused aggregate calls, and the whole node if each row is a group and no call remains. */
-    private static Pruned aggregate(Aggregate aggregate, ImmutableBitSet used) {
+    private Pruned aggregate(Aggregate aggregate, ImmutableBitSet used) {
         int groups = aggregate.getGroupCount();
         List<AggregateCall> calls = used.toList().stream()
                 .filter(field -> field >= groups)
                 .map(field -> aggregate.getAggCallList().get(field - groups))
                 .toList();
-        if (calls.isEmpty()
-                && groups > 0
-                && ColumnFacts.isUnique(aggregate.getInput(), aggregate.getGroupSet())
-                && Rels.isRepeatable(aggregate)) {
-            return prune(
-                    Rels.select(
-                            aggregate.getInput(),
-                            IntStream.of(aggregate.getGroupSet().toArray())),
-                    used);
-        }
         ImmutableBitSet.Builder needed = aggregate.getGroupSet().rebuild();
         calls.forEach(call -> needed.addAll(call.getArgList()));
-        Pruned input = prune(aggregate.getInput(), needed.build());
+        List<org.tarndb.planner.exec.aggregate.AggregateCall> functions = OpaqueAggregate.calls(aggregate);
+        boolean distinct = used.asList().stream()
+                .filter(field -> field >= groups)
+                .map(field -> functions.get(field - groups))
+                .allMatch(call -> call.distinct()
+                        || call.function() == AggregateFunction.MIN
+                        || call.function() == AggregateFunction.MAX);
+        Pruned input = (distinct ? DISTINCT_ROWS : ALL_ROWS).prune(aggregate.getInput(), needed.build());
         UnaryOperator<List<Integer>> remap =
                 fields -> fields.stream().map(input.kept::indexOf).toList();
+        ImmutableBitSet keys = ImmutableBitSet.of(remap.apply(aggregate.getGroupSet().toList()));
+        if (calls.isEmpty() && groups > 0 && ColumnFacts.isUnique(input.rel, keys) && Rels.isRepeatable(input.rel)) {
+            return prune(Rels.select(input.rel, IntStream.of(keys.toArray())), used);
+        }
         RelNode pruned = aggregate.copy(
                 aggregate.getTraitSet(),
                 input.rel,
-                ImmutableBitSet.of(remap.apply(aggregate.getGroupSet().toList())),
+                keys,
                 null,
                 calls.stream()
                         .map(call -> call.withArgList(remap.apply(call.getArgList())))
@@ -180,7 +195,7 @@ public final class ColumnPruner {
         return new Pruned(pruned, used.union(ImmutableBitSet.range(groups)));
     }
 
-    private static Pruned sort(Sort sort, ImmutableBitSet used) {
+    private Pruned sort(Sort sort, ImmutableBitSet used) {
         if (used.isEmpty() && Rels.isRepeatable(sort)) { // The consumer only counts the rows.
             Pruned rows = prune(sort.getInput(), used);
             return sort.offset == null && sort.fetch == null
