@@ -65,7 +65,7 @@ final class AggregatePlanner {
         List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
         if (calls.size() > 1
                 || !calls.stream().allMatch(AggregatePlanner::isMinOrMax)
-                || !JoinPlanner.isSearchable(aggregate.getInput())) {
+                || !Rels.isSingleTable(aggregate.getInput())) {
             return null;
         }
         boolean max = !calls.isEmpty() && calls.get(0).function() == AggregateFunction.MAX;
@@ -172,7 +172,7 @@ final class AggregatePlanner {
         RelNode input = aggregate.getInput();
         List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
         if (calls.isEmpty()
-                || !JoinPlanner.isSearchable(input)
+                || !Rels.isRepeatable(input)
                 || !calls.stream().allMatch(AggregatePlanner::isMinOrMax)) {
             return null;
         }

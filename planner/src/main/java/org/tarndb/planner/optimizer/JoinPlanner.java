@@ -296,7 +296,8 @@ final class JoinPlanner {
             return;
         }
         RelNode inner = lookups.matches(request.join, swap, kind);
-        double rowsNeeded = kind.outputsRight() ? request.required.rows() : 1;
+        // Without a key, the first match cannot be expected to come early.
+        double rowsNeeded = kind.outputsRight() ? request.required.rows() : request.condition.keys().isEmpty() ? Double.POSITIVE_INFINITY : 1;
         Candidate matches = planner.plan(
                 inner,
                 outer.ordered() || !kind.outputsRight()
@@ -338,7 +339,7 @@ final class JoinPlanner {
      */
     private boolean isWorthSearching(Request request, boolean left, double runs, List<Candidate> candidates) {
         RelNode inner = request.join.getInput(left ? 0 : 1);
-        if (isSearchable(inner)) {
+        if (Rels.isSingleTable(inner)) {
             return true;
         }
         double best = ProjectFilterPlanner.costWithSort(cheapest(candidates, request.required), request.required);
@@ -359,15 +360,6 @@ final class JoinPlanner {
     private static int countLeaves(RelNode rel) {
         return Math.max(
                 1, rel.getInputs().stream().mapToInt(JoinPlanner::countLeaves).sum());
-    }
-
-    /** Returns whether a relation is a table that can be searched repeatedly with the same results. */
-    static boolean isSearchable(RelNode rel) {
-        RelNode node = rel;
-        while ((node instanceof Filter || node instanceof Project) && !Rels.isVolatile(node)) {
-            node = node.getInput(0);
-        }
-        return node instanceof TableScan scan && scan.getTable().unwrap(CatalogTable.class) != null;
     }
 
     Candidate planCorrelate(Correlate correlate, RequiredProperties required) {

@@ -107,7 +107,7 @@ final class LookupPlanner {
     /** Filters a relation, and pushes the conditions that cannot fail as far down as possible. */
     private RelNode search(RelNode rel, List<Expr> conditions) {
         return searches.computeIfAbsent(new Search(rel, conditions), unused -> {
-            if (JoinPlanner.isSearchable(rel)) {
+            if (Rels.isSingleTable(rel)) {
                 return Rels.filter(rel, Logical.and(conditions));
             }
             List<Expr> safe = new ArrayList<>();

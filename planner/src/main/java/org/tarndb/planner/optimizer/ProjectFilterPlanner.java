@@ -68,7 +68,7 @@ final class ProjectFilterPlanner {
 
     private Candidate filter(RelNode rel, RelNode source, List<RexNode> conjuncts, RequiredProperties required) {
         if (source instanceof Project project
-                && JoinPlanner.isSearchable(project)
+                && Rels.isSingleTable(project)
                 && canPushThrough(project, conjuncts)) {
             List<RexNode> below = new ArrayList<>();
             conjuncts.forEach(conjunct -> below.add(RelOptUtil.pushPastProject(conjunct, project)));

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer.query;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.expr.Exprs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ import org.tarndb.storage.type.TypeKind;
 
 /**
  * A common table expression. Its query is analyzed once. As in PostgreSQL, it is inlined if it is read once and has no
- * side effects, and is materialized otherwise. Materialized rows last for the whole execution, so one that
+ * side effects. Otherwise it is materialized, unless it only selects rows and columns of a table. Materialized rows last for the whole execution, so one that
  * depends on an outer row or a work table is inlined, or, if it has side effects, discarded for each outer row.
  */
 final class CommonTableDefinition {
@@ -137,7 +138,12 @@ final class CommonTableDefinition {
         // A data-modifying statement has a subplan of its own.
         return (correlated && !hasSideEffects)
                 || node.query() instanceof ModifyingQuery
-                || (!materialized && (reads == 1 || Boolean.FALSE.equals(node.materialized())));
+                || (!materialized && (reads == 1 || Boolean.FALSE.equals(node.materialized()) || isCheap()));
+    }
+
+    /** Returns whether repeating the query costs little more than storing its rows. Each reader can then use an index. */
+    private boolean isCheap() {
+        return Rels.isSingleTable(rel()) && !Rels.contains(rel(), part -> Exprs.usesColumns(part) && Rels.canFail(part));
     }
 
     /** Returns the rows for a reference in FROM. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.optimizer.rewrite.Decorrelator;
 import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -245,7 +246,7 @@ public final class QueryCompilation implements QueryPlanner {
  sources.guards());
         LogicalRules rules = new LogicalRules(cancellation);
         RelNode rel = rules.apply(new ConstantConditions(sources.guards()).apply(inline(query)));
-        RelNode simplified = JoinDisjunctions.apply(OuterJoins.reduce(rel));
+        RelNode simplified = JoinDisjunctions.apply(OuterJoins.reduce(Decorrelator.unnestExists(rel)));
         rel = simplified == rel ? rel : rules.apply(simplified);
         rel = new JoinOrder(new RowEstimator(statistics), cancellation).apply(rel);
         rel = rules.apply(ColumnPruner.prune(rel));

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.expr.ParameterRef;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -140,7 +141,7 @@ final class Subqueries {
         boolean negated = conjunct instanceof Call call && call.function() == Intrinsic.NOT;
         Expr positive = negated ? Exprs.children(conjunct).get(0) : conjunct;
         if (!(positive instanceof Subquery subquery)
-                || !isJoinable(subquery)
+                || !(isJoinable(subquery) || (!negated && searchesConstant(subquery)))
                 || definition(subquery).runner.kind() == Kind.SCALAR) {
             return null;
         }
@@ -152,13 +153,13 @@ final class Subqueries {
         boolean nullAware = negated
                 && !operands.isEmpty()
                 && (definition.nullable() || operands.stream().anyMatch(Expr::nullable));
-        Expr test = nullAware ? Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, definition.test) : definition.test;
+        Expr test = nullAware ? trueOrNull(definition, operands) : definition.test;
         JoinRelType type = negated ? JoinRelType.ANTI : JoinRelType.SEMI;
         if (outerValues == 0) {
             Projection withOperands = new Projection();
             withOperands.addAll(Rels.columns(left));
             List<Expr> keys = operands.stream()
-                    .map(operand -> operand instanceof ColumnRef ? operand : withOperands.reference(operand))
+                    .map(operand -> operand instanceof ColumnRef || isConstant(operand) ? operand : withOperands.reference(operand))
                     .toList();
             Expr condition = substitute(test, keys, withOperands.size());
             return Rels.firstColumns(
@@ -167,7 +168,7 @@ final class Subqueries {
         }
         int id = definition.runner.correlationId();
         List<Expr> outerOperands = IntStream.range(outerValues, values.size())
-                .<Expr>mapToObj(i -> new CorrelationRef(id, i, values.get(i).type(), true))
+                .mapToObj(i -> isConstant(values.get(i)) ? values.get(i) : new CorrelationRef(id, i, values.get(i).type(), true))
                 .toList();
         return Rels.correlate(left, Rels.filter(definition.rel, substitute(test, outerOperands, 0)), id, values, type);
     }
@@ -246,6 +247,34 @@ final class Subqueries {
                         && sort.offset == null
                         && (sort.fetch == null || Rels.constantCount(sort.fetch) > 0));
         return irrelevant ? withoutResultClauses(rel.getInput(0)) : rel;
+    }
+
+    /** Returns the condition that a test is not FALSE. The parts that cannot be NULL stay as they are, to be join keys. */
+    private static Expr trueOrNull(Definition definition, List<Expr> operands) {
+        List<OutputColumn> columns = definition.query.columns();
+        List<Expr> parts = new ArrayList<>();
+        for (Expr part : Exprs.conjuncts(definition.test)) {
+            boolean nullable = Exprs.contains(
+                    part,
+                    node -> node instanceof ColumnRef column
+                            && (column.index() < operands.size()
+                                    ? operands.get(column.index()).nullable()
+                                    : columns.get(column.index() - operands.size()).column().nullable()));
+            parts.add(nullable ? Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, part) : part);
+        }
+        return Logical.and(parts);
+    }
+
+    /** Returns whether a subquery has the form {@code ? IN (...)}, for which a join can use an index. */
+    private static boolean searchesConstant(Subquery subquery) {
+        return !subquery.children().isEmpty()
+                && subquery.children().stream().allMatch(Subqueries::isConstant)
+                && !subquery.body().hasHiddenInputs()
+                && !Exprs.isVolatile(subquery);
+    }
+
+    private static boolean isConstant(Expr operand) {
+        return operand instanceof Literal || operand instanceof ParameterRef;
     }
 
     private static boolean isJoinable(Subquery subquery) {

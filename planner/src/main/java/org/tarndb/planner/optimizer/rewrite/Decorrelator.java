@@ -72,23 +72,43 @@ public final class Decorrelator {
      *     replacement for that input
      */
     public static @Nullable RelNode decorrelate(Correlate correlate, BiConsumer<RelNode, RelNode> fallbacks) {
-        if (Rels.contains(
-                correlate.getRight(),
-                expr -> Exprs.isVolatile(expr)
-                        || (expr instanceof Subquery subquery && subquery.body().hasHiddenInputs()))) {
+        if (!isMovable(correlate)) {
             return null;
         }
         Decorrelator decorrelator = new Decorrelator(correlate, fallbacks);
-        return correlate.getJoinType().projectsRight() && Rels.hasOneRow(correlate.getRight())
-                ? decorrelator.joinAggregate(correlate.getRight())
-                : decorrelator.joinFiltered();
+        if (correlate.getJoinType().projectsRight() && Rels.hasOneRow(correlate.getRight())) {
+            return decorrelator.joinAggregate(correlate.getRight());
+        }
+        PullResult pulled = decorrelator.pull(correlate.getRight());
+        return pulled == null ? null : decorrelator.joinFiltered(pulled);
     }
 
-    private @Nullable RelNode joinFiltered() {
-        PullResult pulled = pull(correlate.getRight());
-        if (pulled == null) {
-            return null;
+    /**
+     * Rewrites the semi and anti joins that have a key, so that they can be reordered and estimated like other joins. A
+     * lookup join can restore the correlated form. Returns the same object if nothing changes.
+     */
+    public static RelNode unnestExists(RelNode original) {
+        RelNode rel = Rels.mapInputs(original, Decorrelator::unnestExists);
+        if (!(rel instanceof Correlate correlate) || correlate.getJoinType().projectsRight() || !isMovable(correlate)) {
+            return rel;
         }
+        Decorrelator decorrelator = new Decorrelator(correlate, (join, perRow) -> {});
+        PullResult pulled = decorrelator.pull(correlate.getRight());
+        return pulled != null
+                        && pulled.conditions.stream().anyMatch(Decorrelator::isKeyEquality)
+                        && pulled.conditions.stream().noneMatch(Rels::canFail)
+                ? decorrelator.joinFiltered(pulled)
+                : rel;
+    }
+
+    private static boolean isMovable(Correlate correlate) {
+        return !Rels.contains(
+                correlate.getRight(),
+                expr -> Exprs.isVolatile(expr)
+                        || (expr instanceof Subquery subquery && subquery.body().hasHiddenInputs()));
+    }
+
+    private RelNode joinFiltered(PullResult pulled) {
         Expr condition = overJoin(Logical.and(pulled.conditions), IntUnaryOperator.identity());
         return Rels.firstColumns(
                 Rels.join(correlate.getLeft(), pulled.rel, condition, correlate.getJoinType()), Rels.width(correlate));

@@ -1,5 +1,7 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.apache.calcite.rel.core.TableScan;
+import org.tarndb.planner.algebra.CatalogTable;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -265,6 +267,15 @@ public final class Rels {
         return repeatable
                 && !(rel instanceof OperatorRel operator && !operator.isRepeatable())
                 && rel.getInputs().stream().allMatch(Rels::isRepeatable);
+    }
+
+    /** Returns whether a relation only filters and projects one table, without volatile expressions. */
+    public static boolean isSingleTable(RelNode rel) {
+        RelNode node = rel;
+        while ((node instanceof LogicalFilter || node instanceof LogicalProject) && !isVolatile(node)) {
+            node = node.getInput(0);
+        }
+        return node instanceof TableScan scan && scan.getTable().unwrap(CatalogTable.class) != null;
     }
 
     /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
