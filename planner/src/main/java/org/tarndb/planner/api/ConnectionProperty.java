@@ -55,6 +55,7 @@ public enum ConnectionProperty {
             "How long a commit in a cluster waits for a quorum before it fails with 08007"),
     DEFAULT_ENGINE("default_engine", true, "auto", "Storage engine of new tables", "auto", "lsm", "memory"),
     MEMTABLE_SIZE("memtable_size", true, "auto", "Heap size of the changes to LSM tables that triggers a dump"),
+    LARGE_VALUE_SIZE("large_value_size", true, "auto", "Size from which a value is stored outside its row"),
     CACHE_SIZE("cache_size", true, "auto", "Capacity of the block cache for LSM tables"),
     CHECKPOINT_SIZE("checkpoint_size", true, "64MB", "Journal size that triggers a checkpoint"),
     MEMORY_LIMIT(

@@ -1,5 +1,6 @@
 package org.tarndb.txn.constraint;
 
+import org.tarndb.storage.version.LargeValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -91,11 +92,13 @@ record RowLookup(
         if (changed.isEmpty()) {
             return;
         }
+        LargeValues values = statement.values().in(statement.tip(), table);
         scan(
                 index == null
                         ? changed
-                        : statement.transaction().writeSetIndexes().entries(index, changed),
+                        : statement.transaction().writeSetIndexes().entries(index, changed, values),
                 changed,
+                values,
                 SortedStore.empty(),
                 visitor);
     }
@@ -120,10 +123,10 @@ record RowLookup(
             Runnable cancellationCheck,
             Predicate<FoundRow> visitor) {
         if (index == null) {
-            scan(data.rows(), data.rows(), skipped, visitor);
+            scan(data.rows(), data.rows(), data.largeValues(), skipped, visitor);
             return;
         }
-        boolean stopped = entries != null && !scan(entries.entries(), data.rows(), skipped, visitor);
+        boolean stopped = entries != null && !scan(entries.entries(), data.rows(), data.largeValues(), skipped, visitor);
         if (stopped || filter == null || (entries != null && entries.isComplete())) {
             return;
         }
@@ -132,7 +135,7 @@ record RowLookup(
         for (Cursor<byte[]> rows = data.rows().uncachedCursor(unindexed); rows.next(); ) {
             cancellationCheck.run();
             byte[] row = rows.value();
-            if (filter.test(row) && skipped.get(rows.key()) == null && !visitor.test(new FoundRow(rows.key(), row))) {
+            if (matches(data.largeValues(), row) && skipped.get(rows.key()) == null && !visitor.test(new FoundRow(rows.key(), row))) {
                 return;
             }
         }
@@ -144,7 +147,7 @@ record RowLookup(
      * @param keys the index entries of {@code rows}, or the rows themselves if there is no index
      * @param skipped a store with the keys of the rows to leave out
      */
-    private boolean scan(SortedStore keys, SortedStore rows, SortedStore skipped, Predicate<FoundRow> visitor) {
+    private boolean scan(SortedStore keys, SortedStore rows, LargeValues values, SortedStore skipped, Predicate<FoundRow> visitor) {
         for (byte[] prefix : prefixes) {
             Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
             while (cursor.next()) {
@@ -154,13 +157,17 @@ record RowLookup(
                 }
                 byte[] row = index == null ? cursor.value() : requireRow(rows.get(key));
                 if (row != WriteSet.DELETED
-                        && (filter == null || filter.test(row))
+                        && matches(values, row)
                         && !visitor.test(new FoundRow(key, row))) {
                     return false;
                 }
             }
         }
         return true;
+    }
+
+    private boolean matches(LargeValues values, byte[] row) {
+        return filter == null || filter.test(values.attach(table, row, table::isKeyColumn));
     }
 
     private static byte[] requireRow(byte @Nullable [] row) {

@@ -90,7 +90,7 @@ public record TableScan(
                 range -> order.merges()
                         ? withRows(view, merge(view, keys))
                         : order.groupParts() > 0 ? withRows(view, firstOfEachGroup(view, range)) : open(view, range, indexOnly),
-                index != null && indexOnly ? new EntryDecoder(table, index, columns) : new RowDecoder(table, columns),
+                index != null && indexOnly ? new EntryDecoder(table, index, columns) : new RowDecoder(table, view.largeValues(), columns),
                 filter);
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
@@ -284,8 +285,11 @@ public final class TableStatistics {
                             new KeyRange(starts.get(i), true, i + 1 < starts.size() ? starts.get(i + 1) : null, false),
                             false);
             for (int row = 0; row < ROWS_PER_SAMPLE && cursor.next(); row++) {
-                Object value = table.layout().get(cursor.row(), column);
-                if (value != null) {
+                LargeValue large = table.layout().largeValue(cursor.row(), column);
+                Object value = large == null ? table.layout().get(cursor.row(), column) : null;
+                if (large != null) {
+                    frequencies.merge(large.checksum(), 1, Integer::sum);
+                } else if (value != null) {
                     frequencies.merge(
                             table.columns().get(column).type().hashKey(value).hashCode(), 1, Integer::sum);
                 }
