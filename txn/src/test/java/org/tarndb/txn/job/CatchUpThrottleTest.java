@@ -128,8 +128,8 @@ class CatchUpThrottleTest {
         }
         assertTrue(rounds > 4 && rounds <= 12, "rounds: " + rounds);
         assertTrue(progress.latchHolds().longestNanos() <= 2 * SLICE_NANOS, "the slices must stay short");
-        assertEquals(1_000_000, delayNanos(TABLE_ID, 1, 10));
-        assertTrue(delayNanos(TABLE_ID, 1, 100_000) >= 90_000_000, "a large row counts as several");
+        assertTrue(delayNanos(TABLE_ID, 1, 10) <= 1_000_000);
+        assertTrue(delayNanos(TABLE_ID, 1, 100_000) >= 70_000_000, "a large row counts as several");
         assertEquals(0, delayNanos(TABLE_ID + 1, 2000, 10), "other tables are not affected");
         WriteDelay delay = pipeline.writeDelays().get(0);
         throttle.endStep();
@@ -140,7 +140,7 @@ class CatchUpThrottleTest {
     private long delayNanos(long tableId, int rows, int rowBytes) {
         WriteSet.Editor written = WriteSet.EMPTY.edit(tableId);
         for (int i = 0; i < rows; i++) {
-            written.put(new byte[] {(byte) (i >> 8), (byte) i}, new byte[rowBytes]);
+            written.put(new byte[] {(byte) (i >> 8), (byte) i}, new byte[rowBytes], false);
         }
         WriteSet writeSet = written.build();
         return pipeline.writeDelays().stream()

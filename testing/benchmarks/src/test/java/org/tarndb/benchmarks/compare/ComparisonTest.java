@@ -19,6 +19,7 @@ import org.tarndb.cli.support.Commands;
 
 class ComparisonTest {
     @Test
+    @Tag("slow")
     void writesTableAndChart(@TempDir Path output) throws IOException {
         StringWriter console = new StringWriter();
         int exitCode = Commands.create(new CompareCommand())
@@ -45,6 +46,19 @@ class ComparisonTest {
                         "--output=" + output);
         assertEquals(0, exitCode, console::toString);
         assertTrue(Files.readString(output.resolve("patterns.md")).contains("| find by id |"));
+    }
+
+    @Test
+    @Tag("slow")
+    void tpccEndsInConsistentState(@TempDir Path output) throws IOException {
+        StringWriter console = new StringWriter();
+
+        int exitCode = Commands.create(new CompareCommand())
+                .setOut(new PrintWriter(console))
+                .execute("--suite=tpcc", "--engine=tarn,sqlite", "--rows=10000", "--seconds=0.5", "--output=" + output);
+
+        assertEquals(0, exitCode, console::toString);
+        assertTrue(Files.readString(output.resolve("comparison.md")).contains("4 threads | transactions/s |"));
     }
 
     @Test
