@@ -48,7 +48,7 @@ import org.tarndb.txn.view.VersionReadView;
  * and for each of its journal records, and the writer's events take every position between these waits. A model
  * predicts the rows, and which of the two must fail.
  *
- * <p>The test samples the matrix. {@code -Dstride=1} runs all of it, which takes over an hour.
+ * <p>The test samples the matrix. {@code -Dstride=1} runs every schedule.
  */
 @Tag("both-tiers")
 class TaskMatrixTest {

@@ -386,7 +386,7 @@ public final class Job {
         }
     }
 
-    /** Requests that the job stop and remove its catalog entry. Returns immediately; has no effect on a finished job. */
+    /** Requests that the job stop and remove its catalog entry. Does not wait, and ignores a finished job. */
     public void cancel(String reason) {
         cancellation.cancel(new TarnException(
                 ErrorCode.INDEX_BUILD_CANCELED, "job for " + describe() + " was canceled: " + reason));
