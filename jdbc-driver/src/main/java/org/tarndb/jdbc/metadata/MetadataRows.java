@@ -33,6 +33,8 @@ public final class MetadataRows {
     private static final List<String> TABLE_TYPES =
             List.of("SEQUENCE", "TABLE", "TEMPORARY SEQUENCE", "TEMPORARY TABLE", "TEMPORARY VIEW", "VIEW");
 
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
+
     private MetadataRows() {}
 
     /** Returns a result without rows for one of the {@link MetadataColumns} lists. */
@@ -366,21 +368,21 @@ public final class MetadataRows {
 
     // Foreign keys
 
-    public static Rows importedKeys(Session session, BiPredicate<String, String> referencing) {
+    public static Rows importedKeys(Session session, TableInfo.Filter referencing) {
         return toRows(
                 MetadataColumns.FOREIGN_KEYS,
-                foreignKeys(session, (schema, name) -> true, referencing),
+                foreignKeys(session, TableInfo.Filter.ALL, referencing),
                 "PKTABLE_SCHEM",
                 "PKTABLE_NAME",
                 "FK_NAME");
     }
 
-    public static Rows exportedKeys(Session session, BiPredicate<String, String> referenced) {
-        return crossReference(session, referenced, (schema, name) -> true);
+    public static Rows exportedKeys(Session session, TableInfo.Filter referenced) {
+        return crossReference(session, referenced, TableInfo.Filter.ALL);
     }
 
     public static Rows crossReference(
-            Session session, BiPredicate<String, String> referenced, BiPredicate<String, String> referencing) {
+            Session session, TableInfo.Filter referenced, TableInfo.Filter referencing) {
         return toRows(
                 MetadataColumns.FOREIGN_KEYS,
                 foreignKeys(session, referenced, referencing),
@@ -390,11 +392,13 @@ public final class MetadataRows {
     }
 
     private static List<@Nullable Object[]> foreignKeys(
-            Session session, BiPredicate<String, String> referenced, BiPredicate<String, String> referencing) {
+            Session session, TableInfo.Filter referenced, TableInfo.Filter referencing) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (TableInfo table : session.tables(referencing)) {
+        for (TableInfo table :
+                referencing.exactName() == null ? session.tablesReferencing(referenced) : session.tables(referencing)) {
             for (TableInfo.ForeignKey key : table.foreignKeys()) {
-                if (!referenced.test(key.referencedSchema(), key.referencedTable())) {
+                if (!referencing.condition().test(table.schema(), table.name())
+|| !referenced.condition().test(key.referencedSchema(), key.referencedTable())) {
                     continue;
                 }
                 for (int i = 0; i < key.columns().size(); i++) {
@@ -442,10 +446,10 @@ public final class MetadataRows {
     // Name matching
 
     /** Returns a filter on a table's exact schema and name. A null argument matches everything. */
-    public static BiPredicate<String, String> tableFilter(
+    public static TableInfo.Filter tableFilter(
             @Nullable String catalog, @Nullable String schema, @Nullable String name) {
-        return (tableSchema, tableName) ->
-                matches(catalog, TableInfo.CATALOG) && matches(schema, tableSchema) && matches(name, tableName);
+        return new TableInfo.Filter(name, (tableSchema, tableName) ->
+                matches(catalog, TableInfo.CATALOG) && matches(schema, tableSchema) && matches(name, tableName));
     }
 
     private static boolean matches(@Nullable String requested, String actual) {
@@ -473,12 +477,11 @@ public final class MetadataRows {
         }
         Predicate<String> schemas = like(schemaPattern);
         Predicate<String> names = like(tablePattern);
-        List<TableInfo> tables =
-                new ArrayList<>(session.tables((schema, name) -> schemas.test(schema) && names.test(name)));
-        if (includeViews && schemas.test(TableInfo.SYSTEM_SCHEMA)) {
-            session.systemViews().stream()
-                    .filter(view -> names.test(view.name()))
-                    .forEach(tables::add);
+        TableInfo.Filter filter =
+                new TableInfo.Filter(exactMatch(tablePattern), (schema, name) -> names.test(name) && schemas.test(schema));
+        List<TableInfo> tables = new ArrayList<>(session.tables(filter));
+        if (includeViews) {
+            tables.addAll(session.systemViews(filter));
         }
         tables.sort(BY_NAME);
         return tables;
@@ -489,6 +492,13 @@ public final class MetadataRows {
         return pattern == null
                 ? name -> true
                 : Pattern.compile(regex(pattern), Pattern.DOTALL).asMatchPredicate();
+    }
+
+    /** Returns the only name that a LIKE pattern matches, or null if the pattern has a wildcard. */
+    private static @Nullable String exactMatch(@Nullable String pattern) {
+        return pattern == null || ESCAPE.matcher(pattern).replaceAll("").chars().anyMatch(c -> c == '%' || c == '_')
+                ? null
+                : ESCAPE.matcher(pattern).replaceAll("$1");
     }
 
     private static String regex(String like) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.planner.api.TableInfo;
 import java.sql.DatabaseMetaData;
 import java.sql.Types;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ class MetadataRowsTest {
     @Test
     void filtersTablesByCatalogAndType() {
         assertEquals(
-                3 + session.systemViews().size(),
+                3 + session.systemViews(TableInfo.Filter.ALL).size(),
                 read(MetadataRows.tables(session, "tarn", null, null, new String[] {"VIEW", "TABLE"}))
                         .size());
         assertEquals(

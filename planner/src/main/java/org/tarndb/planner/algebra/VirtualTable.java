@@ -1,5 +1,8 @@
 package org.tarndb.planner.algebra;
 
+import org.apache.calcite.schema.impl.AbstractTable;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.rel.type.RelDataType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
@@ -8,37 +11,50 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.type.SqlType;
 
-/** A system view, whose rows are computed on each scan. */
-public final class VirtualTable {
+/**
+ * A system view, whose rows are computed on each scan. A view with keys can find the rows for a key's value without
+ * computing the others.
+ *
+ * <p>The estimates are constants that suit a large schema. A cached plan therefore stays good as the schema grows.
+ */
+public final class VirtualTable extends AbstractTable {
+    /** The assumed number of distinct values in a key. */
+    public static final double KEY_VALUES = 1000;
+
+    private static final double ROWS_WITH_KEYS = 2 * KEY_VALUES;
+    private static final double ROWS_WITHOUT_KEYS = 10;
+
     /** A view column. All view columns are nullable. */
     public record Column(String name, SqlType type) {}
 
     private final String name;
     private final List<Column> columns;
+    private final List<Integer> keys;
     private final VirtualScan.Source source;
     private final @Nullable AsOfVersion asOf;
 
-    public VirtualTable(String name, List<Column> columns, VirtualScan.Source source) {
-        this(name, columns, source, null);
+    public VirtualTable(String name, List<Column> columns, List<Integer> keys, VirtualScan.Source source) {
+        this(name, columns, keys, source, null);
     }
 
-    private VirtualTable(String name, List<Column> columns, VirtualScan.Source source, @Nullable AsOfVersion asOf) {
+    private VirtualTable(String name, List<Column> columns, List<Integer> keys, VirtualScan.Source source, @Nullable AsOfVersion asOf) {
         this.name = name;
         this.columns = List.copyOf(columns);
+        this.keys = List.copyOf(keys);
         this.source = source;
         this.asOf = asOf;
     }
 
     /** Returns a copy of this view that describes the catalog of a historical version. */
     public VirtualTable asOf(AsOfVersion version) {
-        return new VirtualTable(name, columns, source, version);
+        return new VirtualTable(name, columns, keys, source, version);
     }
 
     /** Returns a copy of this view that only administrators can read. */
     public VirtualTable forAdministrators() {
-        return new VirtualTable(name, columns, context -> {
+        return new VirtualTable(name, columns, keys, (context, fields, keyField, keyValue) -> {
             context.session().services().authorizer().requireAdministrator("read view " + name);
-            return source.rows(context);
+            return source.rows(context, fields, keyField, keyValue);
         });
     }
 
@@ -55,13 +71,33 @@ public final class VirtualTable {
         return columns;
     }
 
-    /** Returns a scan of all columns. */
-    public Plan scan(double estimatedRows) {
+    public List<SqlType> columnTypes() {
+        return columns.stream().map(Column::type).toList();
+    }
+
+    /** Returns the positions of the key columns, the best one to search first. */
+    public List<Integer> keys() {
+        return keys;
+    }
+
+    public double estimatedRows() {
+        return keys.isEmpty() ? ROWS_WITHOUT_KEYS : ROWS_WITH_KEYS;
+    }
+
+    /** Returns a scan of the given fields, in all rows or in those that a search finds. */
+    public Plan scan(List<Integer> fields, VirtualScan.@Nullable Search search, double estimatedRows) {
         Plan scan = new VirtualScan(
                 qualifiedName().schema() + "." + name,
-                columns.stream().map(Column::type).toList(),
+                fields.stream().map(field -> columns.get(field).type()).toList(),
                 source,
+                fields,
+                search,
                 estimatedRows);
         return asOf == null ? scan : asOf.wrap(scan);
+    }
+
+    @Override
+    public RelDataType getRowType(RelDataTypeFactory factory) {
+        return TypeMapping.rowType(columnTypes());
     }
 }

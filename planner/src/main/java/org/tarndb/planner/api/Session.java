@@ -148,11 +148,14 @@ public interface Session extends AutoCloseable {
     /** Returns the sorted names of all schemas visible to this session, including the system schema. */
     List<String> schemas();
 
-    /** Describes the visible tables, views and sequences whose schema and name pass a filter, in no particular order. */
-    List<TableInfo> tables(BiPredicate<String, String> filter);
+    /** Describes the visible tables, views and sequences that pass a filter, in no particular order. */
+    List<TableInfo> tables(TableInfo.Filter filter);
 
-    /** Describes the views in {@link TableInfo#SYSTEM_SCHEMA}. */
-    List<TableInfo> systemViews();
+    /** Describes the visible tables that have a foreign key to a table that passes a filter. */
+    List<TableInfo> tablesReferencing(TableInfo.Filter filter);
+
+    /** Describes the views in {@link TableInfo#SYSTEM_SCHEMA} that pass a filter. */
+    List<TableInfo> systemViews(TableInfo.Filter filter);
 
     /** Describes all overloads of the built-in and application functions. */
     List<FunctionInfo> functions();

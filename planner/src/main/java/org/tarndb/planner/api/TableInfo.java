@@ -1,5 +1,6 @@
 package org.tarndb.planner.api;
 
+import java.util.function.BiPredicate;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -73,4 +74,13 @@ public record TableInfo(
             String onDelete,
             boolean deferrable,
             boolean initiallyDeferred) {}
+
+    /**
+     * A condition on the schema and name of a table.
+     *
+     * @param exactName the only name that the condition accepts, which saves testing every table; null if unknown
+     */
+    public record Filter(@Nullable String exactName, BiPredicate<String, String> condition) {
+        public static final Filter ALL = new Filter(null, (schema, name) -> true);
+    }
 }

@@ -1,7 +1,12 @@
 package org.tarndb.planner.catalog;
 
 import static java.util.Map.entry;
+import static java.util.stream.Collectors.groupingBy;
 
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.tarndb.storage.catalog.Namespace;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -35,7 +40,8 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
 /**
- * The objects of one catalog with their OIDs. Immutable.
+ * The objects of one catalog with their OIDs. They are derived on demand, so a schema change costs nothing here.
+ * Thread-safe.
  *
  * <p>An OID is derived from the object ID where there is one. The OIDs of schemas, defaults and enum labels are
  * hashes of their names, so they change with a rename.
@@ -71,139 +77,205 @@ public final class PgObjects {
 
     public record Description(Location location, String text) {}
 
+    /** The system views and built-in types, which are the same in every catalog. */
+    public static final class BuiltIns {
+        private final List<PgRelation> relations = new ArrayList<>();
+        private final List<PgType> types = new ArrayList<>();
+        /** Each object is listed under its OID and under its name. */
+        private final Map<Object, List<PgRelation>> relationsByKey = new HashMap<>();
+
+        private final Map<Object, List<PgType>> typesByKey = new HashMap<>();
+
+        public BuiltIns(Map<ObjectName, List<ColumnDef>> systemViews) {
+            systemViews.forEach((name, columns) -> relations.add(new PgRelation(
+                    SYSTEM_OIDS.getOrDefault(name.name(), FIRST_SYSTEM_VIEW_OID + relations.size()),
+                    name,
+                    columns,
+                    null,
+                    null)));
+            for (TypeOids.Entry type : TypeOids.entries()) {
+                ObjectName name = new ObjectName(Catalog.PG_CATALOG, type.name());
+                types.addAll(withArray(
+                        new PgType(type.oid(), name, type.type(), type.length(), type.arrayOid(), null, null)));
+            }
+            relationsByKey.putAll(relations.stream().collect(groupingBy(PgRelation::oid)));
+            relationsByKey.putAll(relations.stream().collect(groupingBy(view -> view.name().name())));
+            typesByKey.putAll(types.stream().collect(groupingBy(PgType::oid)));
+            typesByKey.putAll(types.stream().collect(groupingBy(type -> type.name().name())));
+        }
+    }
+
+    /** Some schema objects with all their parts, and the built-in objects that have an OID or a name. */
+    public final class Selection {
+        private final List<SchemaObject> objects;
+        /** The OID or name of the built-in objects, or null for all. */
+        private final @Nullable Object key;
+
+        private Selection(List<SchemaObject> objects, @Nullable Object key) {
+            this.objects = objects;
+            this.key = key;
+        }
+
+        public Stream<SchemaObject> objects() {
+            return objects.stream();
+        }
+
+        /** Adds the objects that depend on a selected object or on one of its parts. */
+        public Selection withDependents() {
+            Stream<SchemaObject> dependents = objects()
+                    .flatMap(object -> withParts(ObjectAddress.of(object)))
+                    .flatMap(address -> catalog.dependentsOf(address).stream())
+                    .flatMap(dependency -> Stream.ofNullable(catalog.object(dependency.dependent().id())));
+            return new Selection(distinct(Stream.concat(objects(), dependents)), key);
+        }
+
+        public Stream<PgRelation> relations() {
+            BuiltIns system = builtIns.get();
+            List<PgRelation> relations =
+                    new ArrayList<>(key == null ? system.relations : system.relationsByKey.getOrDefault(key, List.of()));
+            objects.forEach(object -> addRelations(object, relations));
+            return relations.stream();
+        }
+
+        public Stream<PgRelation> relations(char kind) {
+            return relations().filter(relation -> relation.kind() == kind);
+        }
+
+        public Stream<PgConstraint> constraints() {
+            return objects().flatMap(object -> constraintsOf(object).stream());
+        }
+
+        public Stream<PgType> types() {
+            BuiltIns system = builtIns.get();
+            List<PgType> types =
+                    new ArrayList<>(key == null ? system.types : system.typesByKey.getOrDefault(key, List.of()));
+            objects.forEach(object -> types.addAll(typesOf(object)));
+            return types.stream();
+        }
+
+        /** Includes the comments on all schemas. */
+        public Stream<Description> descriptions() {
+            List<Description> descriptions = new ArrayList<>();
+            BiConsumer<ObjectAddress, String> add = (address, text) -> {
+                Location location = locate(address);
+                if (location != null) {
+                    descriptions.add(new Description(location, text));
+                }
+            };
+            catalog.commentsOf(0).forEach(add);
+            objects.forEach(object -> catalog.commentsOf(object.id()).forEach(add));
+            return descriptions.stream();
+        }
+    }
+
     private final Catalog catalog;
+    private final Supplier<BuiltIns> builtIns;
     private final Map<String, Long> schemas =
             new TreeMap<>(Map.of(Catalog.PG_CATALOG, PG_CATALOG_OID, Catalog.INFORMATION_SCHEMA, 13000L));
-    private final Map<Long, PgRelation> relations = new LinkedHashMap<>();
-    private final Map<ObjectName, PgRelation> relationsByName = new HashMap<>();
-    private final Map<Long, PgConstraint> constraints = new LinkedHashMap<>();
-    private final Map<Long, PgType> types = new LinkedHashMap<>();
-    private final Map<ObjectName, PgType> typesByName = new HashMap<>();
-    private final Map<List<Long>, Description> descriptions = new LinkedHashMap<>();
-    private final Map<Location, ObjectAddress> addresses = new HashMap<>();
-    private final Set<Long> hashedOids = new HashSet<>();
+    /** The result of {@link #addressAt} for each location, once computed. */
+    private volatile @Nullable Map<Location, ObjectAddress> addresses;
 
-    public PgObjects(Catalog catalog, Map<ObjectName, List<ColumnDef>> systemViews) {
+    public PgObjects(Catalog catalog, Supplier<BuiltIns> builtIns) {
         this.catalog = catalog;
-        catalog.schemas().forEach(this::addSchema);
-        systemViews.forEach((name, columns) -> add(new PgRelation(
-                SYSTEM_OIDS.getOrDefault(name.name(), FIRST_SYSTEM_VIEW_OID + relations.size()),
-                name,
-                columns,
-                null,
-                null)));
-        for (TypeOids.Entry type : TypeOids.entries()) {
-            add(new PgType(
-                    type.oid(),
-                    new ObjectName(Catalog.PG_CATALOG, type.name()),
-                    type.type(),
-                    type.length(),
-                    type.arrayOid(),
-                    null,
-                    null));
+        this.builtIns = builtIns;
+        Set<Long> hashedOids = new HashSet<>();
+        for (String name : catalog.schemas()) {
+            long oid = name.equals(Catalog.DEFAULT_SCHEMA) ? 2200 : hashedOid(0, name);
+            while (!hashedOids.add(oid)) {
+                oid++;
+            }
+            schemas.put(name, oid);
         }
-        catalog.objects().forEach(this::addObject);
-        catalog.tables().forEach(this::addIndexes);
-        catalog.tables().forEach(this::addConstraints);
-        Stream.concat(
-                        catalog.schemas().stream().map(ObjectAddress::schema),
-                        catalog.objects().stream().map(ObjectAddress::of))
-                .flatMap(address -> Stream.concat(Stream.of(address), catalog.partsOf(address).stream()))
-                .forEach(address -> addresses.put(locate(address), address));
-        catalog.comments()
-                .forEach((address, text) -> Stream.ofNullable(locate(address))
-                        .forEach(location -> descriptions.put(
-                                List.of(location.oid, location.column), new Description(location, text))));
     }
 
-    private void addSchema(String name) {
-        long oid = name.equals(Catalog.DEFAULT_SCHEMA) ? 2200 : hashedOid(0, name);
-        while (!hashedOids.add(oid)) {
-            oid++;
-        }
-        schemas.put(name, oid);
+    public Selection all() {
+        return new Selection(catalog.objects(), null);
     }
 
-    private void addObject(SchemaObject object) {
-        long oid = TypeOids.ofObject(object.id());
-        if (object instanceof TypeDef type) {
-            add(new PgType(
-                    oid,
-                    type.name(),
-                    type.type(),
-                    TypeOids.length(type.type()),
-                    TypeOids.of(SqlType.array(type.type())),
-                    null,
-                    type));
-        } else if (object instanceof DomainDef domain) {
-            SqlType base = domain.value().type();
-            add(new PgType(
-                    oid,
-                    domain.name(),
-                    base,
-                    TypeOids.length(base),
-                    base.kind() == TypeKind.ARRAY ? 0 : oid + 1,
-                    null,
-                    domain));
-            TableDef table = domain.asTable();
-            domain.checks()
-                    .forEach(check -> add(new PgConstraint(
-                            TypeOids.ofObject(check.id()), check.name(), table, null, null, check, true)));
-        } else if (object.kind().isRelation()) {
-            add(PgRelation.of(object));
+    /** Selects the object that has an OID, or whose index, constraint, array type or rule has it. */
+    public Selection withOid(long oid) {
+        SchemaObject object = catalog.containerOf(TypeOids.objectIdOf(oid));
+        return new Selection(object == null ? List.of() : List.of(object), oid);
+    }
+
+    /** Selects the objects of all schemas that have a name, or whose index, constraint or array type has it. */
+    public Selection withName(String name) {
+        List<SchemaObject> objects = catalog.objectsWithName(name);
+        if (name.startsWith("_")) {
+            objects = distinct(Stream.concat(objects.stream(), catalog.objectsWithName(name.substring(1)).stream()));
         }
+        return new Selection(objects, name);
+    }
+
+    private static List<SchemaObject> distinct(Stream<SchemaObject> objects) {
+        Map<Long, SchemaObject> byId = new TreeMap<>();
+        objects.forEach(object -> byId.put(object.id(), object));
+        return List.copyOf(byId.values());
+    }
+
+    private Stream<ObjectAddress> withParts(ObjectAddress address) {
+        return Stream.concat(Stream.of(address), catalog.partsOf(address).stream());
     }
 
     /** Omits the indexes that Tarn creates for foreign keys, because schema tools would try to drop them. */
-    private void addIndexes(TableDef table) {
-        if (table.hasPrimaryKey()) {
-            addIndex(PgRelation.of(table, table.primaryKeyIndex()));
+    private static void addRelations(SchemaObject object, List<PgRelation> relations) {
+        if (object.kind().isRelation()) {
+            relations.add(PgRelation.of(object));
         }
-        table.indexes().stream()
-                .filter(index -> !index.isReplacement() && !index.isOwnedByForeignKey())
-                .forEach(index -> addIndex(PgRelation.of(table, index)));
-    }
-
-    private void addIndex(PgRelation relation) {
-        IndexDef index = relation.requireIndex();
-        add(relation);
-
-        if (index.constraint() && index.isActive()) {
-            add(new PgConstraint(relation.oid() + 1, index.name(), relation.table(), relation, null, null, false));
+        if (object instanceof TableDef table) {
+            if (table.hasPrimaryKey()) {
+                relations.add(PgRelation.of(table, table.primaryKeyIndex()));
+            }
+            for (IndexDef index : table.indexes()) {
+                if (!index.isReplacement() && !index.isOwnedByForeignKey()) {
+                    relations.add(PgRelation.of(table, index));
+                }
+            }
         }
     }
 
-    private void addConstraints(TableDef table) {
+    public List<PgConstraint> constraintsOf(SchemaObject object) {
+        List<PgConstraint> constraints = new ArrayList<>();
+        boolean onDomain = object instanceof DomainDef;
+        if (!((object instanceof DomainDef domain ? domain.asTable() : object) instanceof TableDef table)) {
+            return constraints;
+        }
+        List<PgRelation> relations = new ArrayList<>();
+        addRelations(object, relations);
+        for (PgRelation relation : relations) {
+            IndexDef index = relation.index();
+            if (index != null && index.constraint() && index.isActive()) {
+                constraints.add(new PgConstraint(relation.oid() + 1, index.name(), table, relation, null, null, false));
+            }
+        }
         for (CheckDef check : table.checks()) {
-            add(new PgConstraint(TypeOids.ofObject(check.id()), check.name(), table, null, null, check, false));
+            constraints.add(
+                    new PgConstraint(TypeOids.ofObject(check.id()), check.name(), table, null, null, check, onDomain));
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
-            add(new PgConstraint(
-                    TypeOids.ofObject(key.id()),
-                    key.name(),
-                    table,
-                    relations.get(PgRelation.indexOid(key.referencedTableId(), key.referencedIndexId())),
-                    key,
-                    null,
-                    false));
+            PgRelation index = relation(PgRelation.indexOid(key.referencedTableId(), key.referencedIndexId()));
+            constraints.add(new PgConstraint(TypeOids.ofObject(key.id()), key.name(), table, index, key, null, false));
         }
+        return constraints;
     }
 
-    private void add(PgRelation relation) {
-        relations.put(relation.oid(), relation);
-        relationsByName.put(relation.name(), relation);
-    }
-
-    private void add(PgConstraint constraint) {
-        constraints.put(constraint.oid(), constraint);
-    }
-
-    private void add(PgType type) {
-        types.put(type.oid(), type);
-        typesByName.put(type.name(), type);
-        if (type.arrayOid() != 0) {
-            add(type.array());
+    private static List<PgType> typesOf(SchemaObject object) {
+        long oid = TypeOids.ofObject(object.id());
+        if (object instanceof TypeDef definition) {
+            SqlType type = definition.type();
+            return withArray(new PgType(
+                    oid, object.name(), type, TypeOids.length(type), TypeOids.of(SqlType.array(type)), null, object));
         }
+        if (object instanceof DomainDef domain) {
+            SqlType base = domain.value().type();
+            long arrayOid = base.kind() == TypeKind.ARRAY ? 0 : oid + 1;
+            return withArray(new PgType(oid, object.name(), base, TypeOids.length(base), arrayOid, null, object));
+        }
+        return List.of();
+    }
+
+    private static List<PgType> withArray(PgType type) {
+        return type.arrayOid() == 0 ? List.of(type) : List.of(type, type.array());
     }
 
     /** Returns the identity of an object in {@code pg_catalog}, or null if no view lists it. */
@@ -214,14 +286,14 @@ public final class PgObjects {
             case SCHEMA -> new Location(PG_NAMESPACE_OID, schemas.getOrDefault(address.name(), 0L), 0);
             case TYPE -> new Location(PG_TYPE_OID, oid, 0);
             case DEFAULT ->
-                types.containsKey(oid)
+                type(oid) != null
                         ? new Location(PG_TYPE_OID, oid, 0)
                         : new Location(
                                 PG_ATTRDEF_OID, hashedOid(oid, Objects.requireNonNull(catalog.nameOf(address))), 0);
-            case INDEX -> relations.containsKey(indexOid) ? new Location(PG_CLASS_OID, indexOid, 0) : null;
+            case INDEX -> relation(indexOid) != null ? new Location(PG_CLASS_OID, indexOid, 0) : null;
             case CONSTRAINT -> {
-                long constraint = relations.containsKey(indexOid) ? indexOid + 1 : indexOid;
-                yield constraints.containsKey(constraint) ? new Location(PG_CONSTRAINT_OID, constraint, 0) : null;
+                long constraint = relation(indexOid) != null ? indexOid + 1 : indexOid;
+                yield constraint(constraint) != null ? new Location(PG_CONSTRAINT_OID, constraint, 0) : null;
             }
             case COLUMN -> new Location(PG_CLASS_OID, oid, address.part());
             default -> address.kind().isRelation() ? new Location(PG_CLASS_OID, oid, 0) : null;
@@ -230,12 +302,29 @@ public final class PgObjects {
 
     /** Returns the user-defined object at a location, or null. */
     public @Nullable ObjectAddress addressAt(Location location) {
-        return addresses.get(location);
+        Map<Location, ObjectAddress> all = addresses;
+        if (all == null) {
+            all = new HashMap<>();
+            for (ObjectAddress address : Stream.concat(
+                            catalog.schemas().stream().map(ObjectAddress::schema),
+                            catalog.objects().stream().map(ObjectAddress::of))
+                    .flatMap(this::withParts)
+                    .toList()) {
+                all.put(locate(address), address);
+            }
+            addresses = all;
+        }
+        return all.get(location);
     }
 
     /** Returns an OID for a named part of an object. Collisions are rare but possible. */
     public static long hashedOid(long parent, String name) {
         return FIRST_HASHED_OID + Math.floorMod(parent * 0x9E3779B1L + name.hashCode(), FIRST_HASHED_OID / 2);
+    }
+
+    /** Returns whether an OID derives from an object ID, rather than being built in or a hash. */
+    public static boolean isDerivedFromId(long oid) {
+        return TypeOids.objectIdOf(oid) != 0 && oid < FIRST_HASHED_OID;
     }
 
     public static long userOid(long userId) {
@@ -292,47 +381,42 @@ public final class PgObjects {
                 .orElse(null);
     }
 
-    public Stream<PgRelation> relations() {
-        return relations.values().stream();
-    }
-
-    public Stream<PgRelation> relations(char kind) {
-        return relations().filter(relation -> relation.kind() == kind);
-    }
-
     public @Nullable PgRelation relation(long oid) {
-        return relations.get(oid);
+        return first(withOid(oid).relations(), relation -> relation.oid() == oid);
     }
 
     public @Nullable PgRelation relation(ObjectName name) {
-        return relationsByName.get(name);
-    }
-
-    public Stream<PgConstraint> constraints() {
-        return constraints.values().stream();
+        return first(inSchema(name, name.name()).relations(), relation -> relation.name().equals(name));
     }
 
     public @Nullable PgConstraint constraint(long oid) {
-        return constraints.get(oid);
-    }
-
-    public Stream<PgType> types() {
-        return types.values().stream();
+        return first(withOid(oid).constraints(), constraint -> constraint.oid() == oid);
     }
 
     public @Nullable PgType type(long oid) {
-        return types.get(oid);
+        return first(withOid(oid).types(), type -> type.oid() == oid);
     }
 
     public @Nullable PgType type(ObjectName name) {
-        return typesByName.get(name);
-    }
-
-    public Stream<Description> descriptions() {
-        return descriptions.values().stream();
+        PgType type = first(inSchema(name, name.name()).types(), found -> found.name().equals(name));
+        return type != null || !name.name().startsWith("_")
+                ? type
+                : first(inSchema(name, name.name().substring(1)).types(), found -> found.name().equals(name));
     }
 
     public @Nullable Description description(long oid, long column) {
-        return descriptions.get(List.of(oid, column));
+        return first(withOid(oid).descriptions(), found -> found.location.oid == oid && found.location.column == column);
+    }
+
+    /** Selects the objects with a name in the schema of {@code sibling}. */
+    private Selection inSchema(ObjectName sibling, String name) {
+        List<SchemaObject> objects = new ArrayList<>(1);
+        catalog.find(Namespace.RELATION, new ObjectName(sibling.schema(), name))
+                .forEach(address -> objects.add(catalog.containerOf(address)));
+        return new Selection(objects, name);
+    }
+
+    private static <T> @Nullable T first(Stream<T> items, Predicate<T> test) {
+        return items.filter(test).findFirst().orElse(null);
     }
 }

@@ -24,22 +24,32 @@ import org.tarndb.storage.type.TypeOids;
 /**
  * A table, view, sequence or index.
  *
+ * @param systemColumns the columns of a system view, or an empty list
  * @param object the object itself, the table of an index, or null for a system view
  * @param index the definition of an index or primary key, or null
  */
 public record PgRelation(
         long oid,
         ObjectName name,
-        List<ColumnDef> columns,
+        List<ColumnDef> systemColumns,
         @Nullable SchemaObject object,
         @Nullable IndexDef index) {
     private static final Pattern CALL = Pattern.compile("(\\w+)\\([^()]*\\)");
 
     static PgRelation of(SchemaObject object) {
-        return new PgRelation(TypeOids.ofObject(object.id()), object.name(), object.declaredColumns(), object, null);
+        return new PgRelation(TypeOids.ofObject(object.id()), object.name(), List.of(), object, null);
     }
 
     static PgRelation of(TableDef table, IndexDef index) {
+        ObjectName name = new ObjectName(table.name().schema(), index.name());
+        return new PgRelation(indexOid(table.id(), index.id()), name, List.of(), table, index);
+    }
+
+    public List<ColumnDef> columns() {
+        if (index == null) {
+            return object == null ? systemColumns : object.declaredColumns();
+        }
+        TableDef table = table();
         List<ColumnDef> columns = new ArrayList<>();
         for (int ordinal : ordinals(index)) {
             int part = columns.size();
@@ -56,12 +66,7 @@ public record PgRelation(
                 columns.add(new ColumnDef(column.name(), column.type(), true, null).withDomain(column.domain()));
             }
         }
-        return new PgRelation(
-                indexOid(table.id(), index.id()),
-                new ObjectName(table.name().schema(), index.name()),
-                columns,
-                table,
-                index);
+        return columns;
     }
 
     static long indexOid(long tableId, long indexId) {
@@ -106,7 +111,7 @@ public record PgRelation(
         List<IndexColumn> key = requireIndex().columns();
         String sql = position < key.size() ? key.get(position).expression() : null;
         if (sql == null) {
-            return quote(columns.get(position).name());
+            return quote(table().columns().get(ordinals(requireIndex()).get(position)).name());
         }
         return CALL.matcher(sql).matches() ? sql : "(" + sql + ")";
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.algebra.VirtualTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -106,6 +107,10 @@ final class ProjectFilterPlanner {
             return planner.snapshots().plan(scan, snapshot, conjuncts, fields, required);
         }
 
+        VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
+        if (view != null) {
+            return SystemViewPlanner.plan(planner.estimator(), scan, view, conjuncts, fields, required);
+        }
         CatalogTable table = scan.getTable().unwrapOrThrow(CatalogTable.class);
         return JoinPlanner.cheapest(planner.scans().plan(scan, table, conjuncts, fields, used, required), required);
     }

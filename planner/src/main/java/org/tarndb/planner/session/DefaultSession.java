@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.storage.catalog.SchemaObject;
+import java.util.stream.Stream;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
@@ -400,12 +402,19 @@ public final class DefaultSession implements Session {
     }
 
     @Override
-    public List<TableInfo> tables(BiPredicate<String, String> filter) {
+    public List<TableInfo> tables(TableInfo.Filter filter) {
         ReadView view = view();
-        return view.catalog().objects().stream()
-                .filter(object -> object.kind().isRelation()
-                        && searchPath().canAccess(object.name().schema()))
-                .filter(table -> filter.test(table.name().schema(), table.name().name()))
+        return describe(view, TableDescriptions.find(view.catalog(), filter));
+    }
+
+    @Override
+    public List<TableInfo> tablesReferencing(TableInfo.Filter filter) {
+        ReadView view = view();
+        return describe(view, TableDescriptions.findReferencing(view.catalog(), filter));
+    }
+
+    private List<TableInfo> describe(ReadView view, Stream<SchemaObject> tables) {
+        return tables.filter(table -> searchPath().canAccess(table.name().schema()))
                 .map(table -> TableDescriptions.describe(view, table))
                 .toList();
     }
@@ -421,8 +430,9 @@ public final class DefaultSession implements Session {
     }
 
     @Override
-    public List<TableInfo> systemViews() {
-        return TableDescriptions.describeSystemViews(this);
+    public List<TableInfo> systemViews(TableInfo.Filter filter) {
+        return engine().systemViews().standardViews()
+.filter(view -> filter.condition().test(TableInfo.SYSTEM_SCHEMA, view.name())).map(TableDescriptions::describe).toList();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.algebra.VirtualTable;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -59,26 +61,27 @@ final class TableDescriptions {
                 () -> view.statistics(table).count());
     }
 
-    /** Describes the system views by querying them, because they are not in the catalog. */
-    static List<TableInfo> describeSystemViews(Session session) {
-        PreparedSql query = session.prepare(
-                "SELECT table_name FROM information_schema.tables WHERE table_schema = 'information_schema'");
-        Rows names = ListRows.copyOf(
-                Objects.requireNonNull(
-                        session.execute(query, new Parameters(0), 0).rows()),
-                0);
-        List<TableInfo> views = new ArrayList<>();
-        while (names.next()) {
-            String name = (String) names.getObject(0);
-            List<TableInfo.Column> columns =
-                    session.prepare("SELECT * FROM information_schema." + name).columns().stream()
-                            .map(column -> new TableInfo.Column(
-                                    column.name(), column.type(), column.nullable(), null, false, false, null, null))
-                            .toList();
-            views.add(new TableInfo(
-                    TableInfo.SYSTEM_SCHEMA, name, "VIEW", null, columns, List.of(), List.of(), List.of(), () -> 0));
-        }
-        return views;
+    static TableInfo describe(VirtualTable view) {
+        List<TableInfo.Column> columns = view.columns().stream()
+                .map(column -> new TableInfo.Column(column.name(), column.type(), true, null, false, false, null, null))
+                .toList();
+        return new TableInfo(
+                TableInfo.SYSTEM_SCHEMA, view.name(), "VIEW", null, columns, List.of(), List.of(), List.of(), () -> 0);
+    }
+
+    static Stream<SchemaObject> find(Catalog catalog, TableInfo.Filter filter) {
+        return (filter.exactName() == null ? catalog.objects() : catalog.objectsWithName(filter.exactName()))
+                .stream()
+                .filter(object -> object.kind().isRelation()
+                        && filter.condition().test(object.name().schema(), object.name().name()));
+    }
+
+    static Stream<SchemaObject> findReferencing(Catalog catalog, TableInfo.Filter filter) {
+        return find(catalog, filter)
+                .flatMap(table -> catalog.referencesTo(table.id()).stream())
+                .map(reference -> reference.table().id())
+                .distinct()
+                .map(id -> Objects.requireNonNull(catalog.object(id)));
     }
 
     private static TableInfo.Column describeColumn(ColumnDef column, @Nullable String comment) {

@@ -3,6 +3,7 @@ package org.tarndb.planner.system;
 import static java.util.Objects.requireNonNull;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
+import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -79,7 +80,8 @@ final class ConstraintViews {
                 .name("table", c -> c.table.name())
                 .text("constraint_type", Constraint::type)
                 .yesNo("is_deferrable", c -> c.foreignKey != null && c.foreignKey.deferrable())
-                .yesNo("initially_deferred", c -> c.foreignKey != null && c.foreignKey.initiallyDeferred());
+                .yesNo("initially_deferred", c -> c.foreignKey != null && c.foreignKey.initiallyDeferred())
+                .key(Key.NAME, "table_name", "constraint_name");
     }
 
     /** A foreign key column references the column at the same position of the referenced key. */
@@ -100,7 +102,8 @@ final class ConstraintViews {
                 .column("ordinal_position int4", k -> k.position + 1)
                 .column(
                         "position_in_unique_constraint int4",
-                        k -> k.constraint.foreignKey == null ? null : k.position + 1);
+                        k -> k.constraint.foreignKey == null ? null : k.position + 1)
+                .key(Key.NAME, "table_name", "constraint_name");
     }
 
     private static ViewBuilder<?> referentialConstraints() {
@@ -120,22 +123,22 @@ final class ConstraintViews {
                 })
                 .constants("match_option varchar=NONE")
                 .text("update_rule", r -> r.key.onUpdate().sql())
-                .text("delete_rule", r -> r.key.onDelete().sql());
+                .text("delete_rule", r -> r.key.onDelete().sql())
+                .key(Key.NAME, "constraint_name").key(Key.REFERENCED_NAME, "unique_constraint_name");
     }
 
     private static ViewBuilder<?> constraintColumnUsage() {
         return view(
                         "constraint_column_usage",
                         scan -> scan.visible(TableDef.class)
-                                .flatMap(table -> scan.objects()
-                                        .constraints()
-                                        .filter(c -> c.table().id() == table.id()))
+                                .flatMap(table -> scan.objects().constraintsOf(table).stream())
                                 .flatMap(ConstraintViews::usedColumns))
                 .name(
                         "constraint",
                         u -> new ObjectName(u.constraint.table().name().schema(), u.constraint.name()))
                 .name("table", u -> u.table.name())
-                .text("column_name", u -> u.table.columns().get(u.ordinal).name());
+                .text("column_name", u -> u.table.columns().get(u.ordinal).name())
+                .key(Key.NAME, "constraint_name").key(Key.REFERENCED_NAME, "table_name");
     }
 
     /** Returns the columns that a constraint uses. For a foreign key, these are the referenced columns. */
@@ -156,6 +159,7 @@ final class ConstraintViews {
                 .name("constraint", c -> new ObjectName(c.table.name().schema(), c.check.name()))
                 .text(
                         "check_clause",
-                        c -> c.check.condition().equals(DomainDef.NOT_NULL) ? "VALUE IS NOT NULL" : c.check.sql());
+                        c -> c.check.condition().equals(DomainDef.NOT_NULL) ? "VALUE IS NOT NULL" : c.check.sql())
+                .key(Key.NAME, "constraint_name");
     }
 }

@@ -2,6 +2,7 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
+import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tarndb.planner.catalog.PgConstraint;
@@ -23,7 +24,7 @@ final class DomainViews {
 
     /** Returns the visible domains. Every user may use a domain. */
     static Stream<DomainDef> visible(ViewBuilder.Scan scan) {
-        return scan.catalog().objects(DomainDef.class).stream()
+        return scan.selected(DomainDef.class)
                 .filter(domain -> scan.context()
                         .session()
                         .searchPath()
@@ -34,7 +35,8 @@ final class DomainViews {
         ViewBuilder<DomainDef> view = view("domains", DomainViews::visible).name("domain", DomainDef::name);
         InformationSchema.addDataType(view, "text", DomainViews::column);
         return InformationSchema.addUnderlyingType(view, DomainViews::column)
-                .column("domain_default text", domain -> PgExpressions.defaultOf(domain.value()));
+                .column("domain_default text", domain -> PgExpressions.defaultOf(domain.value()))
+.key(Key.NAME, "domain_name");
     }
 
     /** Returns a column of the domain, which the standard describes by the domain's immediate base type. */
@@ -43,10 +45,11 @@ final class DomainViews {
     }
 
     private static ViewBuilder<?> constraints() {
-        return view("domain_constraints", scan -> scan.objects().constraints().filter(PgConstraint::onDomain))
+        return view("domain_constraints", scan -> scan.selected().constraints().filter(PgConstraint::onDomain))
                 .name("constraint", c -> new ObjectName(c.table().name().schema(), c.name()))
                 .name("domain", c -> c.table().name())
-                .constants("is_deferrable text=NO, initially_deferred text=NO");
+                .constants("is_deferrable text=NO, initially_deferred text=NO")
+                .key(Key.NAME, "domain_name", "constraint_name");
     }
 
     private static ViewBuilder<?> columnUsage() {
@@ -58,6 +61,7 @@ final class DomainViews {
                                                 .map(domain -> new Usage(table, column, domain)))))
                 .name("domain", usage -> usage.domain.name())
                 .name("table", usage -> usage.table.name())
-                .text("column_name", usage -> usage.column.name());
+                .text("column_name", usage -> usage.column.name())
+                .key(Key.NAME, "table_name");
     }
 }

@@ -5,6 +5,7 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import static org.tarndb.storage.type.SqlType.BIGINT;
 import static org.tarndb.storage.type.SqlType.INTEGER;
 
+import org.tarndb.planner.system.ViewBuilder.Key;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -72,6 +73,7 @@ public final class InformationSchema {
             .maximumSize(CACHED_CATALOGS)
             .executor(Runnable::run)
             .build();
+    private volatile PgObjects.@Nullable BuiltIns builtIns;
 
     /**
      * Creates the views.
@@ -106,6 +108,15 @@ public final class InformationSchema {
     public PgObjects describe(Catalog catalog) {
         PgObjects objects = descriptions.getIfPresent(catalog);
         if (objects == null) {
+            objects = new PgObjects(catalog, this::builtIns);
+            descriptions.put(catalog, objects);
+        }
+        return objects;
+    }
+
+    private PgObjects.BuiltIns builtIns() {
+        PgObjects.BuiltIns result = builtIns;
+        if (result == null) {
             Map<ObjectName, List<ColumnDef>> views = new LinkedHashMap<>();
             Stream.concat(PgCatalog.VIEWS.values().stream(), tables.values().stream())
                     .forEach(view -> views.put(
@@ -113,10 +124,16 @@ public final class InformationSchema {
                             view.columns().stream()
                                     .map(column -> new ColumnDef(column.name(), column.type(), true, null))
                                     .toList()));
-            objects = new PgObjects(catalog, views);
-            descriptions.put(catalog, objects);
+            result = new PgObjects.BuiltIns(views);
+            builtIns = result;
         }
-        return objects;
+        return result;
+    }
+
+    /** Returns the views of {@code information_schema}. */
+    public Stream<VirtualTable> standardViews() {
+        return tables.values().stream()
+                .filter(view -> view.qualifiedName().schema().equals(Catalog.INFORMATION_SCHEMA));
     }
 
     private static ViewBuilder<?> schemata() {
@@ -131,7 +148,8 @@ public final class InformationSchema {
     }
 
     private ViewBuilder<?> tables() {
-        return view("tables", this::listTables).name("table", Listed::name).text("table_type", Listed::type);
+        return view("tables", this::listTables).name("table", Listed::name).text("table_type", Listed::type)
+                .key(Key.NAME, "table_name");
     }
 
     private Stream<Listed> listTables(ViewBuilder.Scan scan) {
@@ -149,7 +167,8 @@ public final class InformationSchema {
         return view("views", scan -> scan.visible(ViewDef.class))
                 .name("table", ViewDef::name)
                 .text("view_definition", ViewDef::sql)
-                .constants("check_option varchar=NONE, is_updatable varchar=NO, is_insertable_into varchar=NO");
+                .constants("check_option varchar=NONE, is_updatable varchar=NO, is_insertable_into varchar=NO")
+                .key(Key.NAME, "table_name");
     }
 
     private static ViewBuilder<?> privileges(String name, boolean includesPublic) {
@@ -158,7 +177,8 @@ public final class InformationSchema {
                 .text("grantee", p -> p.grant.grantee())
                 .name("table", p -> p.table.name())
                 .text("privilege_type", p -> p.grant.privilege())
-                .yesNo("is_grantable", p -> p.grant.grantable());
+                .yesNo("is_grantable", p -> p.grant.grantable())
+                .key(Key.NAME, "table_name");
     }
 
     private static Stream<Privileged> listPrivileges(ViewBuilder.Scan scan, boolean includesPublic) {
@@ -193,7 +213,8 @@ public final class InformationSchema {
                 .text("increment", s -> Long.toString(s.options().increment()))
                 .text("maximum_value", s -> Long.toString(s.options().max()))
                 .text("minimum_value", s -> Long.toString(s.options().min()))
-                .yesNo("cycle_option", s -> s.options().cycle());
+                .yesNo("cycle_option", s -> s.options().cycle())
+                .key(Key.NAME, "sequence_name");
     }
 
     private static ViewBuilder<?> columns() {
@@ -222,7 +243,8 @@ public final class InformationSchema {
                 .text("identity_minimum", identity(SequenceOptions::min))
                 .yesNo(
                         "identity_cycle",
-                        c -> c.sequence != null && c.sequence.options().cycle());
+                        c -> c.sequence != null && c.sequence.options().cycle())
+                .key(Key.NAME, "table_name");
     }
 
     private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
@@ -325,7 +347,8 @@ public final class InformationSchema {
                 .text(
                         "nulls_distinct",
                         index -> !index.shape.unique() ? null : index.shape.nullsDistinct() ? "YES" : "NO")
-                .text("filter_condition", index -> index.shape.predicate());
+                .text("filter_condition", index -> index.shape.predicate())
+                .key(Key.NAME, "table_name");
     }
 
     /** Returns the primary keys and the indexes, excluding the unnamed replacements that REINDEX ONLINE is building. */
@@ -358,7 +381,8 @@ public final class InformationSchema {
                 .text("ordering", optional(IndexPart::part, part -> part.descending() ? "DESC" : "ASC"))
                 .text("null_ordering", optional(IndexPart::part, part -> part.nullsFirst() ? "FIRST" : "LAST"))
                 .text("expression", optional(IndexPart::part, IndexColumn::expression))
-                .yesNo("is_included", p -> p.part == null);
+                .yesNo("is_included", p -> p.part == null)
+                .key(Key.NAME, "table_name");
     }
 
     private static Stream<IndexPart> listParts(Index index) {

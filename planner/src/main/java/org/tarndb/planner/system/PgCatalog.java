@@ -2,6 +2,7 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
+import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,11 +124,12 @@ final class PgCatalog {
     }
 
     private static ViewBuilder<?> descriptions() {
-        return view("pg_description", scan -> scan.objects().descriptions())
+        return view("pg_description", scan -> scan.selected().descriptions())
                 .column("objoid oid", d -> d.location().oid())
                 .column("classoid oid", d -> d.location().classOid())
                 .column("objsubid int4", d -> d.location().column())
-                .column("description text", PgObjects.Description::text);
+                .column("description text", PgObjects.Description::text)
+                .key(Key.OID, "objoid");
     }
 
     private static List<ViewBuilder<?>> fixedViews() {

@@ -2,6 +2,7 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
+import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +43,7 @@ final class PgConstraintViews {
     }
 
     private static ViewBuilder<?> index() {
-        return view("pg_index", scan -> scan.objects().relations('i'))
+        return view("pg_index", scan -> scan.selected().relations('i'))
                 .column("indexrelid oid", PgRelation::oid)
                 .column("indrelid oid", i -> TypeOids.ofObject(i.table().id()))
                 .column("indnatts int2", i -> i.columns().size())
@@ -59,7 +60,8 @@ final class PgConstraintViews {
                 .column("indkey int2vector", i -> numbers(i.table(), PgRelation.ordinals(i.requireIndex())))
                 .column("indoption int2vector", PgConstraintViews::sortOptions)
                 .column("indexprs text", PgConstraintViews::expressions)
-                .column("indpred text", i -> i.requireIndex().shape().predicate());
+                .column("indpred text", i -> i.requireIndex().shape().predicate())
+                .key(Key.OID, "indexrelid", "indrelid");
     }
 
     private static List<Long> sortOptions(PgRelation index) {
@@ -74,18 +76,19 @@ final class PgConstraintViews {
     }
 
     private static ViewBuilder<?> indexes() {
-        return view("pg_indexes", scan -> scan.objects().relations('i'))
+        return view("pg_indexes", scan -> scan.selected().relations('i'))
                 .column("schemaname name", i -> i.name().schema())
                 .column("tablename name", i -> i.table().name().name())
                 .column("indexname name", i -> i.name().name())
                 .constants("tablespace name")
                 .column(
                         "indexdef text",
-                        (i, scan) -> i.indexDefinition(new PgNames(scan.objects(), SearchPath.DEFAULT), false));
+                        (i, scan) -> i.indexDefinition(new PgNames(scan.objects(), SearchPath.DEFAULT), false))
+                .key(Key.NAME, "indexname", "tablename");
     }
 
     private static ViewBuilder<?> constraints() {
-        return view("pg_constraint", scan -> scan.objects().constraints())
+        return view("pg_constraint", scan -> scan.selected().constraints())
                 .column("oid oid", PgConstraint::oid)
                 .column("conname name", PgConstraint::name)
                 .column(
@@ -121,7 +124,12 @@ final class PgConstraintViews {
                         "conbin text",
                         c -> c.check() == null || c.type() == 'n'
                                 ? null
-                                : c.check().sql());
+                                : c.check().sql())
+                .key(Key.OID, "oid")
+                .key(Key.NAME, "conname")
+                .key(Key.OPTIONAL_OID, "conrelid")
+                .key(Key.REFERENCED_OID, "confrelid", "conindid")
+                .key(Key.OPTIONAL_OID, "contypid");
     }
 
     private static ViewBuilder.Property<PgConstraint> ofForeignKey(
@@ -141,11 +149,12 @@ final class PgConstraintViews {
 
     /** Lists the rule that implements each view in PostgreSQL, through which clients find the view's dependencies. */
     private static ViewBuilder<?> rules() {
-        return view("pg_rewrite", scan -> scan.objects().catalog().objects(ViewDef.class).stream())
+        return view("pg_rewrite", scan -> scan.selected(ViewDef.class))
                 .column("oid oid", view -> ruleOf(view).oid())
                 .column("rulename name", view -> "_RETURN")
                 .column("ev_class oid", view -> TypeOids.ofObject(view.id()))
-                .constants("ev_type text=1, ev_enabled text=O, is_instead bool=t");
+                .constants("ev_type text=1, ev_enabled text=O, is_instead bool=t")
+                .key(Key.OID, "oid", "ev_class");
     }
 
     private static Location ruleOf(SchemaObject view) {
@@ -155,7 +164,7 @@ final class PgConstraintViews {
     private static ViewBuilder<?> dependencies() {
         return view(
                         "pg_depend",
-                        scan -> scan.objects().catalog().objects().stream()
+                        scan -> scan.selected().objects()
                                 .flatMap(object -> edgesOf(object, scan.objects()).stream()))
                 .column("classid oid", edge -> edge.dependent.classOid())
                 .column("objid oid", edge -> edge.dependent.oid())
@@ -165,7 +174,9 @@ final class PgConstraintViews {
                 .column("refobjsubid int4", edge -> edge.referenced.column())
                 .column(
                         "deptype text",
-                        edge -> Character.toLowerCase(edge.type.name().charAt(0)));
+                        edge -> Character.toLowerCase(edge.type.name().charAt(0)))
+                .key(Key.OPTIONAL_OID, "objid")
+                .key(Key.REFERENCED_OID, "refobjid");
     }
 
     /** Translates the dependencies of an object. PostgreSQL also has objects for array types and the rules of views. */

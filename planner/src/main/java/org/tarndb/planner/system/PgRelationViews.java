@@ -2,6 +2,7 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
+import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -47,7 +48,7 @@ final class PgRelationViews {
     }
 
     private static ViewBuilder<?> classes() {
-        return view("pg_class", scan -> scan.objects().relations())
+        return view("pg_class", scan -> scan.selected().relations())
                 .column("oid oid", PgRelation::oid)
                 .column("relname name", r -> r.name().name())
                 .column("relnamespace oid", (r, scan) -> scan.schemaOid(r.name()))
@@ -87,7 +88,9 @@ final class PgRelationViews {
                                 ? null
                                 : scan.objects().aclItems(ObjectAddress.of(r.object())))
                 .column("reloptions text[]", PgRelationViews::options)
-                .constants("relpartbound text");
+                .constants("relpartbound text")
+                .key(Key.OID, "oid")
+                .key(Key.NAME, "relname");
     }
 
     private static double rowCount(PgRelation relation, Scan scan) {
@@ -121,13 +124,13 @@ final class PgRelationViews {
     }
 
     private static Stream<Attribute> allAttributes(Scan scan) {
-        return scan.objects()
-                .relations()
-                .flatMap(r -> Stream.concat(
-                        IntStream.range(0, r.columns().size())
-                                .mapToObj(i -> new Attribute(
-                                        r.oid(), r.columnNumber(i), r.columns().get(i), false)),
-                        r.droppedColumnNumbers().stream().map(number -> droppedAttribute(r, number))));
+        return scan.selected().relations().mapMulti((relation, attributes) -> {
+            List<ColumnDef> columns = relation.columns();
+            for (int i = 0; i < columns.size(); i++) {
+                attributes.accept(new Attribute(relation.oid(), relation.columnNumber(i), columns.get(i), false));
+            }
+            relation.droppedColumnNumbers().forEach(number -> attributes.accept(droppedAttribute(relation, number)));
+        });
     }
 
     private static Attribute droppedAttribute(PgRelation relation, int number) {
@@ -161,7 +164,8 @@ final class PgRelationViews {
                 .column("attisdropped bool", Attribute::dropped)
                 .constants("attislocal bool=t, attinhcount int2=0")
                 .column("attcollation oid", a -> PgTypeViews.collation(a.type()))
-                .constants("attstattarget int2, attacl text[], attoptions text[], attfdwoptions text[]");
+                .constants("attstattarget int2, attacl text[], attoptions text[], attfdwoptions text[]")
+                .key(Key.OID, "attrelid");
     }
 
     private static ViewBuilder<?> defaults() {
@@ -169,15 +173,17 @@ final class PgRelationViews {
                 .column("oid oid", a -> PgObjects.hashedOid(a.relationOid, a.column.name()))
                 .column("adrelid oid", Attribute::relationOid)
                 .column("adnum int2", Attribute::number)
-                .column("adbin text", a -> PgExpressions.defaultOf(a.column));
+                .column("adbin text", a -> PgExpressions.defaultOf(a.column))
+                .key(Key.OID, "adrelid");
     }
 
     /** Starts a view such as {@code pg_tables}, whose first columns are the schema, the name and the owner. */
     private static ViewBuilder<PgRelation> listOf(String noun, char kind) {
-        return view("pg_" + noun + "s", scan -> scan.objects().relations(kind))
+        return view("pg_" + noun + "s", scan -> scan.selected().relations(kind))
                 .column("schemaname name", r -> r.name().schema())
                 .column(noun + "name name", r -> r.name().name())
-                .column(noun + "owner name", (r, scan) -> scan.ownerName(r.object()));
+                .column(noun + "owner name", (r, scan) -> scan.ownerName(r.object()))
+                .key(Key.NAME, noun + "name");
     }
 
     private static ViewBuilder<?> tables() {
@@ -199,7 +205,7 @@ final class PgRelationViews {
     }
 
     private static ViewBuilder<?> sequence() {
-        return view("pg_sequence", scan -> scan.objects().relations('S'))
+        return view("pg_sequence", scan -> scan.selected().relations('S'))
                 .column("seqrelid oid", PgRelation::oid)
                 .column("seqtypid oid", s -> TypeOids.of(optionsOf(s).type()))
                 .column("seqstart int8", s -> optionsOf(s).start())
@@ -207,7 +213,8 @@ final class PgRelationViews {
                 .column("seqmax int8", s -> optionsOf(s).max())
                 .column("seqmin int8", s -> optionsOf(s).min())
                 .column("seqcache int8", s -> optionsOf(s).cache())
-                .column("seqcycle bool", s -> optionsOf(s).cycle());
+                .column("seqcycle bool", s -> optionsOf(s).cycle())
+                .key(Key.OID, "seqrelid");
     }
 
     private static ViewBuilder<?> sequences() {

@@ -2,6 +2,7 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
+import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -39,7 +40,7 @@ final class PgTypeViews {
     }
 
     private static ViewBuilder<?> types() {
-        return view("pg_type", scan -> scan.objects().types())
+        return view("pg_type", scan -> scan.selected().types())
                 .column("oid oid", PgType::oid)
                 .column("typname name", t -> t.name().name())
                 .column("typnamespace oid", (t, scan) -> scan.schemaOid(t.name()))
@@ -79,7 +80,9 @@ final class PgTypeViews {
                         ofDomain(domain -> domain.value().type().kind() == TypeKind.ARRAY ? 1 : 0, 0))
                 .column("typcollation oid", t -> collation(t.type()))
                 .column("typdefault text", ofDomain(domain -> PgExpressions.defaultOf(domain.value()), null))
-                .constants("typacl text[]");
+                .constants("typacl text[]")
+                .key(Key.OID, "oid")
+                .key(Key.NAME, "typname");
     }
 
     private static ViewBuilder.Property<PgType> ofDomain(
@@ -105,12 +108,13 @@ final class PgTypeViews {
     private static ViewBuilder<?> enums() {
         return view(
                         "pg_enum",
-                        scan -> scan.objects().catalog().objects(TypeDef.class).stream()
+                        scan -> scan.selected(TypeDef.class)
                                 .flatMap(PgTypeViews::labels))
                 .column("oid oid", label -> PgObjects.hashedOid(label.typeOid, label.text))
                 .column("enumtypid oid", Label::typeOid)
                 .column("enumsortorder float4", label -> (double) label.position)
-                .column("enumlabel name", Label::text);
+                .column("enumlabel name", Label::text)
+                .key(Key.OID, "enumtypid");
     }
 
     private static Stream<Label> labels(TypeDef type) {

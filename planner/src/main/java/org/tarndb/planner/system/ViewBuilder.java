@@ -1,5 +1,8 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.planner.catalog.PgObjects.Selection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -26,12 +29,40 @@ import org.tarndb.storage.type.SqlType;
 /**
  * A builder for a view that has one row for each object of a stream. A column is declared by its name and its type, as in
  * {@code "relnatts int2"}.
+ *
+ * <p>A view whose stream starts from {@link Scan#selected} can declare {@linkplain #key keys}. A search for a key's value
+ * then runs the same stream on only the schema objects that can have such a row.
  */
 final class ViewBuilder<T> {
+    /** The ways to find the schema objects whose rows can have a value in a column. */
+    enum Key {
+        /** The OID of the object or of one of its parts. */
+        OID,
+        /** The unqualified name of the object or of one of its indexes or constraints. */
+        NAME,
+        /** The OID of the object or of something that it depends on. */
+        REFERENCED_OID,
+        /** The name of the object or of something that it depends on. */
+        REFERENCED_NAME,
+        /** Like {@link #OID}, in a column that also holds 0 or the hashed OIDs of defaults. */
+        OPTIONAL_OID;
+
+        /** Returns null if any object might have the value. */
+        @Nullable
+        Selection select(PgObjects objects, Object value) {
+            if (value instanceof Long oid && this != OID && !PgObjects.isDerivedFromId(oid)) {
+                return null;
+            }
+            Selection named = value instanceof Long oid ? objects.withOid(oid) : objects.withName((String) value);
+            return this == REFERENCED_OID || this == REFERENCED_NAME ? named.withDependents() : named;
+        }
+    }
+
     /** The state of one scan. */
     static final class Scan {
         private final ExecutionContext context;
         private @Nullable PgObjects objects;
+        private @Nullable Selection selection;
 
         Scan(ExecutionContext context) {
             this.context = context;
@@ -52,9 +83,19 @@ final class ViewBuilder<T> {
             return objects;
         }
 
-        /** Returns the objects of one class, if the user owns them or has a privilege on them. */
+        /** Returns the objects whose rows this scan reads. */
+        Selection selected() {
+            return selection == null ? objects().all() : selection;
+        }
+
+        /** Returns the selected objects of one class. */
+        <O extends SchemaObject> Stream<O> selected(Class<O> type) {
+            return selected().objects().filter(type::isInstance).map(type::cast);
+        }
+
+        /** Returns the selected objects of one class, if the user owns them or has a privilege on them. */
         <O extends SchemaObject> Stream<O> visible(Class<O> type) {
-            return catalog().objects(type).stream()
+            return selected(type)
                     .filter(object -> context.session()
                             .searchPath()
                             .canAccess(object.name().schema()))
@@ -95,6 +136,7 @@ final class ViewBuilder<T> {
     private final Function<Scan, Stream<T>> source;
     private final List<Column> columns = new ArrayList<>();
     private final List<ScanProperty<T>> properties = new ArrayList<>();
+    private final Map<Integer, Key> keys = new LinkedHashMap<>();
 
     private ViewBuilder(String name, Function<Scan, Stream<T>> source) {
         this.name = name;
@@ -112,6 +154,15 @@ final class ViewBuilder<T> {
     ViewBuilder<T> column(String declaration, ScanProperty<T> property) {
         columns.add(parse(declaration));
         properties.add(property);
+        return this;
+    }
+
+    /** Declares existing columns as keys. If a query restricts several keys, the earlier one is searched. */
+    ViewBuilder<T> key(Key key, String... names) {
+        List<String> all = columns.stream().map(Column::name).toList();
+        for (String column : names) {
+            keys.put(Objects.checkIndex(all.indexOf(column), all.size()), key);
+        }
         return this;
     }
 
@@ -175,27 +226,42 @@ final class ViewBuilder<T> {
     }
 
     VirtualTable build() {
-        return new VirtualTable(name, columns, context -> {
-            Scan scan = new Scan(context);
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            source.apply(scan).forEach(item -> rows.add(row(item, scan)));
-            return rows;
-        });
+        return new VirtualTable(name, columns, List.copyOf(keys.keySet()), this::rows);
     }
 
-    private @Nullable Object[] row(T item, Scan scan) {
-        scan.context.cancellation().throwIfCancelled();
-        @Nullable Object[] row = new @Nullable Object[properties.size()];
-        for (int i = 0; i < row.length; i++) {
-            Object value = properties.get(i).of(item, scan);
-            if (value instanceof Integer number) {
-                row[i] = number.longValue();
-            } else if (value instanceof Instant instant) {
-                row[i] = DateTimes.toMicros(instant);
-            } else {
-                row[i] = value instanceof Character ? value.toString() : value;
+    private @Nullable List<@Nullable Object[]> rows(
+            ExecutionContext context, List<Integer> fields, int keyField, @Nullable Object keyValue) {
+        Scan scan = new Scan(context);
+        Stream<T> items;
+        if (keyValue == null) {
+            items = source.apply(scan);
+        } else {
+            scan.selection = Objects.requireNonNull(keys.get(keyField)).select(scan.objects(), keyValue);
+            if (scan.selection == null) {
+                return null;
             }
+            items = source.apply(scan).filter(item -> keyValue.equals(value(item, keyField, scan)));
         }
-        return row;
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        items.forEach(item -> {
+            context.cancellation().throwIfCancelled();
+            @Nullable Object[] row = new @Nullable Object[fields.size()];
+            for (int i = 0; i < row.length; i++) {
+                row[i] = value(item, fields.get(i), scan);
+            }
+            rows.add(row);
+        });
+        return rows;
+    }
+
+    private @Nullable Object value(T item, int field, Scan scan) {
+        Object value = properties.get(field).of(item, scan);
+        if (value instanceof Integer number) {
+            return number.longValue();
+        }
+        if (value instanceof Instant instant) {
+            return DateTimes.toMicros(instant);
+        }
+        return value instanceof Character ? value.toString() : value;
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,11 @@ record AddressMap<V>(IdMap<Map<ObjectAddress, V>> byId) {
         return entries == null ? null : entries.get(address);
     }
 
+    /** Returns the entries of one object and its parts. */
+    Map<ObjectAddress, V> entriesOf(long id) {
+        return Collections.unmodifiableMap(Objects.requireNonNullElse(byId.get(id), Map.of()));
+    }
+
     /** Returns a new map of all entries, in the order of their IDs. */
     Map<ObjectAddress, V> toMap() {
         Map<ObjectAddress, V> all = new LinkedHashMap<>();
@@ -44,7 +50,7 @@ record AddressMap<V>(IdMap<Map<ObjectAddress, V>> byId) {
     }
 
     private AddressMap<V> update(long id, Consumer<Map<ObjectAddress, V>> change) {
-        Map<ObjectAddress, V> entries = new LinkedHashMap<>(Objects.requireNonNullElse(byId.get(id), Map.of()));
+        Map<ObjectAddress, V> entries = new LinkedHashMap<>(entriesOf(id));
         change.accept(entries);
         return new AddressMap<>(byId.with(id, entries.isEmpty() ? null : entries));
     }

@@ -41,6 +41,8 @@ public final class Catalog {
     private final SortedMap<String, PublicationDef> publications;
     private final AddressMap<String> comments;
     private final AccessControl access;
+    /** The result of {@link #objects()}, once computed. */
+    private volatile @Nullable List<SchemaObject> objects;
     /** The result of {@link #tables()}, once computed. */
     private volatile @Nullable List<TableDef> tables;
 
@@ -116,8 +118,13 @@ public final class Catalog {
     }
 
     /** Returns all schema objects in creation order. */
-    public Collection<SchemaObject> objects() {
-        return graph.outlines().values().stream().map(outline -> outline.object).toList();
+    public List<SchemaObject> objects() {
+        List<SchemaObject> all = objects;
+        if (all == null) {
+            all = graph.outlines().values().stream().map(outline -> outline.object).toList();
+            objects = all;
+        }
+        return all;
     }
 
     /** Returns the objects of one class in creation order. */
@@ -140,6 +147,25 @@ public final class Catalog {
     /** Returns the objects and parts that have a name, in the creation order of the objects. */
     public List<ObjectAddress> find(Namespace namespace, ObjectName name) {
         return graph.names().get(new Outline.Name(namespace, name));
+    }
+
+    /** Returns the objects of all schemas that have a name or a part with that name, in creation order. */
+    public List<SchemaObject> objectsWithName(String name) {
+        SortedMap<Long, SchemaObject> found = new TreeMap<>();
+        for (String schema : schemas) {
+            for (Namespace namespace : Namespace.values()) {
+                find(namespace, new ObjectName(schema, name))
+                        .forEach(address -> found.put(address.id(), containerOf(address)));
+            }
+        }
+        return List.copyOf(found.values());
+    }
+
+    /** Returns the object that has an ID, or that has an index or constraint with that ID. Returns null if none does. */
+    public @Nullable SchemaObject containerOf(long id) {
+        SchemaObject object = object(id);
+        List<Long> containers = object == null ? graph.containers().get(id) : List.of();
+        return containers.isEmpty() ? object : object(containers.get(0));
     }
 
     /** Returns the part of an object that has a name, or null. */
@@ -234,6 +260,11 @@ public final class Catalog {
 
     public @Nullable String comment(ObjectAddress address) {
         return comments.get(address);
+    }
+
+    /** Returns the comments on an object and its parts. ID 0 stands for everything that is not in a schema. */
+    public Map<ObjectAddress, String> commentsOf(long id) {
+        return comments.entriesOf(id);
     }
 
     /** Returns all comments. A comment disappears with its object. */

@@ -11,6 +11,7 @@ import org.tarndb.storage.tree.IdMap;
 /**
  * The schema objects of a catalog, indexed by name and by what they depend on. Immutable.
  *
+ * @param containers the IDs of the objects by ID of their indexes and constraints
  * @param references the foreign keys by ID of the referenced table, which every row change needs
  * @param altered the tables that have a job, by ID
  */
@@ -18,11 +19,12 @@ record ObjectGraph(
         IdMap<Outline> outlines,
         IdIndex<Outline.Name, ObjectAddress> names,
         IdIndex<ObjectAddress, List<Dependency>> dependents,
+        IdIndex<Long, Long> containers,
         IdMap<List<ForeignKeyReference>> references,
         IdMap<TableDef> altered) {
     static ObjectGraph of(List<SchemaObject> objects) {
         ObjectGraph graph =
-                new ObjectGraph(IdMap.empty(), new IdIndex<>(), new IdIndex<>(), IdMap.empty(), IdMap.empty());
+                new ObjectGraph(IdMap.empty(), new IdIndex<>(), new IdIndex<>(), new IdIndex<>(), IdMap.empty(), IdMap.empty());
         // The second pass completes the outlines that refer to later objects.
         for (int pass = 0; pass < 2; pass++) {
             for (SchemaObject object : objects) {
@@ -52,6 +54,8 @@ record ObjectGraph(
                         id,
                         before == null ? Map.of() : before.dependencies,
                         after == null ? Map.of() : after.dependencies),
+                containers.replace(
+                        id, before == null ? Map.of() : before.partIds, after == null ? Map.of() : after.partIds),
                 referencesWith(id, object),
                 altered.with(
                         id, object instanceof TableDef table && !table.jobs().isEmpty() ? table : null));

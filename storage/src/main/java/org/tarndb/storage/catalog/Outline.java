@@ -19,6 +19,8 @@ final class Outline {
     final Map<ObjectAddress, String> parts = new LinkedHashMap<>();
 
     final Map<Name, ObjectAddress> names = new HashMap<>();
+    /** The IDs of the indexes and constraints, each mapped to the object's ID. */
+    final Map<Long, Long> partIds = new HashMap<>();
     /** The dependencies of the object and its parts, by referenced object. */
     final Map<ObjectAddress, List<Dependency>> dependencies = new LinkedHashMap<>();
     /** The targets of the internal dependencies, by dependent object. */
@@ -54,6 +56,9 @@ final class Outline {
     ObjectAddress add(ObjectKind kind, long part, String name, @Nullable Namespace namespace) {
         ObjectAddress address = ObjectAddress.of(kind, object.id(), part);
         parts.put(address, name);
+        if ((kind == ObjectKind.INDEX || kind == ObjectKind.CONSTRAINT) && part != ForeignKeyDef.PRIMARY_KEY) {
+            partIds.put(part, object.id());
+        }
         if (namespace != null) {
             names.put(new Name(namespace, new ObjectName(object.name().schema(), name)), address);
         }

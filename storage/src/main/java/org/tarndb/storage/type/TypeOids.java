@@ -80,6 +80,11 @@ public final class TypeOids {
         return FIRST_USER_OID + 4 * objectId;
     }
 
+    /** Returns the ID of the object from which an OID derives, or 0 for a built-in OID. */
+    public static long objectIdOf(long oid) {
+        return Math.max(0, oid - FIRST_USER_OID) / 4;
+    }
+
     public static int of(SqlType type) {
         boolean array = type.kind() == TypeKind.ARRAY && type.lowerBound() == 1;
         SqlType base = array ? type.element() : type;

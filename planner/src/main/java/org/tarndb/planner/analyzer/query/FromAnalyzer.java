@@ -52,8 +52,6 @@ import org.tarndb.storage.error.ErrorCode;
  * @param lateral the environment of a LATERAL item, in which the items to its left are outer rows
  */
 record FromAnalyzer(Environment environment, Environment lateral) implements TableReferenceVisitor<FromItem> {
-    private static final double SYSTEM_VIEW_ROWS = 100;
-
     /** Analyzes a FROM list. An empty list has one row without columns. */
     FromItem analyze(List<TableReference> items) {
         return items.stream()
@@ -119,7 +117,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
 
     private AnalyzedQuery systemView(VirtualTable view, ObjectName name) {
         return AnalyzedQuery.of(
-                OperatorRel.leaf(environment.compilation().cluster(), view.scan(SYSTEM_VIEW_ROWS), List.of()),
+                environment.compilation().scan(view),
                 view.columns().stream()
                         .map(column -> new ResultColumn(column.name(), column.name(), column.type(), true, name))
                         .toList());

@@ -1,7 +1,15 @@
 package org.tarndb.planner.exec.scan;
 
+import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -9,41 +17,99 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
-/** A scan of rows that are computed on demand, such as those of a system view. */
-public record VirtualScan(String name, List<SqlType> outputTypes, VirtualScan.Source source, double estimatedRows)
+/**
+ * A scan of rows that are computed on demand, such as those of a system view.
+ *
+ * @param fields the columns of the source to output
+ * @param search the values of a key to which the scan is limited, or null
+ */
+public record VirtualScan(
+        String name,
+        List<SqlType> outputTypes,
+        VirtualScan.Source source,
+        List<Integer> fields,
+        VirtualScan.@Nullable Search search,
+        double estimatedRows)
         implements Plan {
     /** A supplier of rows. Plans are shared, so implementations must not capture a transaction or session. */
     @FunctionalInterface
     public interface Source {
-        /** Returns the rows, with values in the internal representation of the output types. */
-        Iterable<@Nullable Object[]> rows(ExecutionContext context);
+        /**
+         * Returns some fields of the rows, in the internal representation of their types.
+         *
+         * @param keyValue the value that the rows must have in {@code keyField}, or null for all rows
+         * @return null if there is a key value, and the source would have to compute all rows to find it
+         */
+        @Nullable
+        List<@Nullable Object[]> rows(
+                ExecutionContext context, List<Integer> fields, int keyField, @Nullable Object keyValue);
     }
+
+    /** The values to find in a key column. None of them matches NULL. */
+    public record Search(int field, String column, SqlType type, List<KeyBounds.Point> points) {}
 
     public VirtualScan {
         outputTypes = List.copyOf(outputTypes);
+        fields = List.copyOf(fields);
     }
 
     @Override
     public String describe() {
-        return "VirtualScan " + name;
+        return "VirtualScan " + name
+                + (search == null ? "" : " " + search.column + " " + new KeyBounds(List.of(search.points), List.of()));
     }
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        Computed computed = context.shared(this, Computed.class, () -> new Computed(source.rows(context)));
-        Iterator<@Nullable Object[]> rows = computed.rows.iterator();
+        Iterator<@Nullable Object[]> rows = (search == null
+                        ? context.shared(this, AllRows.class, () -> new AllRows(allRows(context, fields))).rows
+                        : find(search, context))
+                .iterator();
         return Operator.of(
                 () -> {
                     context.cancellation().throwIfCancelled();
+                    if (!rows.hasNext()) {
+                        return null;
+                    }
                     BatchBuilder builder = new BatchBuilder(outputTypes);
                     while (rows.hasNext() && !builder.isFull()) {
                         builder.add(rows.next());
                     }
-                    return builder.isEmpty() ? null : builder.build();
+                    return builder.build();
                 },
                 () -> {});
     }
 
+    private List<@Nullable Object[]> allRows(ExecutionContext context, List<Integer> columns) {
+        return Objects.requireNonNull(source.rows(context, columns, -1, null));
+    }
+
+    private List<@Nullable Object[]> find(Search key, ExecutionContext context) {
+        Set<@Nullable Object> values = new LinkedHashSet<>();
+        key.points.forEach(point -> values.addAll(point.keys(key.type, context)));
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (Object value : values) {
+            List<@Nullable Object[]> found = source.rows(context, fields, key.field, Objects.requireNonNull(value));
+            rows.addAll(found != null
+                    ? found
+                    : context.shared(this, RowsByKey.class, () -> groupAllRows(key, context))
+                            .rows
+                            .getOrDefault(value, List.of()));
+        }
+        return rows;
+    }
+
+    private RowsByKey groupAllRows(Search key, ExecutionContext context) {
+        Map<@Nullable Object, List<@Nullable Object[]>> groups = new HashMap<>();
+        for (@Nullable Object[] row : allRows(context, Stream.concat(fields.stream(), Stream.of(key.field)).toList())) {
+            groups.computeIfAbsent(row[fields.size()], unused -> new ArrayList<>()).add(Arrays.copyOf(row, fields.size()));
+        }
+        return new RowsByKey(groups);
+    }
+
     /** The rows of one execution, which a correlated subquery scans many times. */
-    private record Computed(Iterable<@Nullable Object[]> rows) {}
+    private record AllRows(List<@Nullable Object[]> rows) {}
+
+    /** The rows of one execution, for the key values that the source cannot find. */
+    private record RowsByKey(Map<@Nullable Object, List<@Nullable Object[]>> rows) {}
 }
