@@ -18,10 +18,11 @@ import org.tarndb.storage.type.SqlType;
  * <p>The estimates are constants that suit a large schema. A cached plan therefore stays good as the schema grows.
  */
 public final class VirtualTable extends AbstractTable {
-    /** The assumed number of distinct values in a key. */
-    public static final double KEY_VALUES = 1000;
+    private static final double KEY_VALUES = 1000;
+    /** The other columns are mostly flags, kinds and schemas, which exclude few rows. */
+    private static final double OTHER_VALUES = 2;
 
-    private static final double ROWS_WITH_KEYS = 2 * KEY_VALUES;
+    private static final double ROWS_WITH_KEYS = KEY_VALUES;
     private static final double ROWS_WITHOUT_KEYS = 10;
 
     /** A view column. All view columns are nullable. */
@@ -82,6 +83,10 @@ public final class VirtualTable extends AbstractTable {
 
     public double estimatedRows() {
         return keys.isEmpty() ? ROWS_WITHOUT_KEYS : ROWS_WITH_KEYS;
+    }
+
+    public double distinctValues(int field) {
+        return keys.isEmpty() ? ROWS_WITHOUT_KEYS : keys.contains(field) ? KEY_VALUES : OTHER_VALUES;
     }
 
     /** Returns a scan of the given fields, in all rows or in those that a search finds. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.algebra.VirtualTable;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -367,7 +368,11 @@ final class JoinPlanner {
         while ((node instanceof Filter || node instanceof Project) && !Rels.isVolatile(node)) {
             node = node.getInput(0);
         }
-        return node instanceof TableScan scan && scan.getTable().unwrap(CatalogTable.class) != null;
+        if (!(node instanceof TableScan scan)) {
+            return false;
+        }
+        VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
+        return view == null ? scan.getTable().unwrap(CatalogTable.class) != null : !view.keys().isEmpty();
     }
 
     Candidate planCorrelate(Correlate correlate, RequiredProperties required) {

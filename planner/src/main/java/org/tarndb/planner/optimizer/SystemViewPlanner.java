@@ -55,7 +55,7 @@ final class SystemViewPlanner {
             VirtualTable.Column column = view.columns().get(values.term());
             search = new VirtualScan.Search(
                     values.term(), column.name(), column.type(), Sargable.keyBounds(List.of(values)).points().get(0));
-            scanned *= Math.min(1, values.estimatedPoints() / VirtualTable.KEY_VALUES);
+            scanned *= Math.min(1, values.estimatedPoints() / view.distinctValues(values.term()));
         }
         double rows = scanned;
         List<RexNode> residual = new ArrayList<>();

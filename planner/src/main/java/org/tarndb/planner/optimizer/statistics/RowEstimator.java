@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import org.tarndb.planner.algebra.VirtualTable;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -69,6 +70,10 @@ public final class RowEstimator {
         if (rel instanceof TableScan scan) {
             CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
             SnapshotRelation snapshot = scan.getTable().unwrap(SnapshotRelation.class);
+            VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
+            if (view != null) {
+                return view.estimatedRows();
+            }
             return table != null
                     ? statistics.rows(table.table())
                     : snapshot != null ? snapshot.rowCount() : DEFAULT_ROWS;
@@ -158,7 +163,7 @@ public final class RowEstimator {
     double distinct(RelNode rel, int field, double fallback) {
         Origin origin = origin(rel, field);
         OptionalDouble base =
-                origin == null ? OptionalDouble.empty() : statistics.distinctValues(origin.table, origin.term);
+                origin == null ? OptionalDouble.empty() : indexedValues(origin);
         return base.isPresent() ? Math.min(base.getAsDouble(), Math.max(1, rows(rel))) : fallback;
     }
 
@@ -170,14 +175,22 @@ public final class RowEstimator {
         Origin origin = expressionOrigin(rel, expression);
         return origin == null
                 ? fallback
-                : statistics.distinctValues(origin.table, origin.term).orElse(fallback);
+                : indexedValues(origin).orElse(fallback);
+    }
+
+    /** Returns the number of distinct values according to an index, or to the declaration of a system view. */
+    OptionalDouble indexedValues(Origin origin) {
+        if (origin.table != null) {
+            return statistics.distinctValues(origin.table, origin.term);
+        }
+        return OptionalDouble.of(origin.view().distinctValues(origin.term));
     }
 
     /** Estimates the number of distinct values of a field from a sample of its table. */
     public double sampledDistinct(RelNode rel, int field) {
         Origin origin = origin(rel, field);
         double fallback = distinct(rel, field);
-        return origin == null
+        return origin == null || origin.table == null
                 ? fallback
                 : statistics.sampleDistinctValues(origin.table, origin.term).orElse(fallback);
     }
@@ -188,6 +201,9 @@ public final class RowEstimator {
         if (origin == null) {
             return false;
         }
+        if (origin.table == null) {
+            return origin.view().keys().contains(origin.term);
+        }
         TableTerms terms = statistics.terms(origin.table);
         return origin.table.primaryKey().contains(origin.term)
                 || origin.table.indexes().stream()
@@ -195,15 +211,21 @@ public final class RowEstimator {
                                 .anyMatch(part -> terms.term(index, part) == origin.term));
     }
 
-    /** A column or indexed expression of a scanned table. */
-    record Origin(TableScan rel, TableDef table, int term) {}
+    /** A column or indexed expression of a scanned table. {@code table} is null for a system view. */
+    record Origin(TableScan rel, @Nullable TableDef table, int term) {
+        VirtualTable view() {
+            return rel.getTable().unwrapOrThrow(VirtualTable.class);
+        }
+    }
 
     /** Traces a field to the table that it comes from. Returns null if there is none. */
     @Nullable
     Origin origin(RelNode rel, int field) {
         if (rel instanceof TableScan scan) {
             CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
-            return table == null ? null : new Origin(scan, table.table(), field);
+            return table == null && scan.getTable().unwrap(VirtualTable.class) == null
+                    ? null
+                    : new Origin(scan, table == null ? null : table.table(), field);
         }
         if (rel instanceof Filter
                 || rel instanceof Sort

@@ -185,7 +185,7 @@ final class Selectivity {
         double indexedValues() {
             return origin == null
                     ? 0
-                    : statistics.distinctValues(origin.table(), origin.term()).orElse(0);
+                    : estimator.indexedValues(origin).orElse(0);
         }
 
         double sampledValues() {
