@@ -195,7 +195,7 @@ final class ResultClauses {
                         input,
                         Rels.types(input),
                         offset == null ? List.of(fetch) : List.of(offset, fetch),
-                        plan -> TopN.of(plan, tieKeys, offset, fetch, true, plan.estimatedRows()))
+                        plan -> TopN.of(plan, tieKeys, 0, offset, fetch, true, plan.estimatedRows()))
                 .withReadColumns(
                         ImmutableBitSet.of(tieKeys.stream().map(SortKey::column).toList()));
     }

@@ -32,6 +32,7 @@ final class ScanOperator implements Operator {
     private final List<OfferedFilter> offered = new ArrayList<>();
     private final ExpressionMemory memory;
     private final int growth;
+    private final long goal;
     private final byte @Nullable [][] stepKeys;
     private final byte[][] stepRows = new byte[MAX_STEP][];
     /** Empty if the decoder does not need keys. */
@@ -52,6 +53,7 @@ final class ScanOperator implements Operator {
         this.ranges = ranges.iterator();
         this.cursors = cursors;
         this.decoder = decoder;
+        this.goal = context.rowGoal();
         this.conditions = filter == null ? List.of() : filter.conjuncts();
         this.memory = new ExpressionMemory(conditions, context);
         this.stepKeys = decoder.needsKeys() ? new byte[MAX_STEP][] : null;
@@ -70,6 +72,22 @@ final class ScanOperator implements Operator {
     @Override
     public void offerFilter(int column, RuntimeFilter filter) {
         offered.add(new OfferedFilter(column, filter));
+    }
+
+    @Override
+    public long skip(long count) {
+        long skipped = 0;
+        while (skipped < count && conditions.isEmpty() && (cursor != null || ranges.hasNext())) {
+            context.cancellation().throwIfCancelled();
+            RowCursor source = cursor == null ? cursors.apply(ranges.next()) : cursor;
+            cursor = source.next() ? source : null;
+            if (cursor != null) {
+                skipped++;
+                context.onRowsRead(1);
+            }
+        }
+        blockRows = skipped > 0 && goal - skipped < blockRows ? (int) Math.max(1, goal - skipped) : blockRows;
+        return skipped;
     }
 
     @Override
@@ -95,27 +113,14 @@ final class ScanOperator implements Operator {
         rows = new byte[blockRows][];
         keys = stepKeys == null ? keys : new byte[blockRows][];
         int count = 0;
-        while (count == 0 && (cursor != null || ranges.hasNext())) {
-            if (cursor == null) {
-                cursor = cursors.apply(ranges.next());
-            }
-            count = readBlock(cursor);
-        }
-        return count;
-    }
-
-    private int readBlock(RowCursor source) {
-        int count = 0;
-        for (long bytes = 0; count < blockRows && bytes < Batch.MAX_BYTES; ) {
+        for (long bytes = 0; count < blockRows && bytes < Batch.MAX_BYTES && (cursor != null || ranges.hasNext()); ) {
+            RowCursor source = cursor == null ? cursors.apply(ranges.next()) : cursor;
             int wanted = Math.min(step, blockRows - count);
             int found = source.read(stepKeys, stepRows, wanted);
             long stepBytes = append(stepRows, rows, count, found)
                     + (stepKeys == null ? 0 : append(stepKeys, keys, count, found));
             count += found;
-            if (found < wanted) {
-                cursor = null;
-                break;
-            }
+            cursor = found < wanted ? null : source;
             bytes += stepBytes;
             step = stepBytes * GROWTH > Batch.MAX_BYTES ? 1 : Math.min(MAX_STEP, step * GROWTH);
         }

@@ -1,5 +1,8 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.catalog.IndexEntries;
+import java.util.Objects;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +34,18 @@ public record TableScan(
         boolean indexOnly,
         List<Integer> columns,
         KeyBounds bounds,
-        boolean descending,
+        ScanOrder order,
         @Nullable CompiledExpr filter,
         double estimatedRows)
         implements Plan {
     public TableScan {
         columns = List.copyOf(columns);
+    }
+
+    /** Returns the same scan, but only of the first key with each value of some leading key parts. */
+    public TableScan withGroupParts(int parts, double rows) {
+        ScanOrder loose = new ScanOrder(order.descending(), 0, false, parts);
+        return new TableScan(table, index, indexOnly, columns, bounds, loose, filter, rows);
     }
 
     @Override
@@ -53,7 +62,7 @@ public record TableScan(
                     + expressions(index) + (predicate == null ? "" : " of rows with " + predicate);
         }
         return source + " (" + TableColumns.names(table, columns) + ")"
-                + (bounds.isAll() ? "" : " key " + bounds) + (descending ? " descending" : "")
+                + (bounds.isAll() ? "" : " key " + bounds) + order
                 + (filter == null ? "" : " where " + filter);
     }
 
@@ -73,20 +82,89 @@ public record TableScan(
     @Override
     public Operator createOperator(ExecutionContext context) {
         TableView view = context.table(table);
-        List<KeyRange> ranges =
-                KeyRanges.of(bounds, index == null ? table.keyCodec() : table.indexCodec(index), context);
+        KeyRanges keys = new KeyRanges(view, index, context);
+        List<KeyRange> ranges = order.merges() ? List.of(KeyRange.all()) : keys.of(bounds);
         return new ScanOperator(
                 context,
-                descending ? KeyRanges.reversed(ranges) : ranges,
-                range -> open(view, range),
+                order.descending() ? KeyRanges.reversed(ranges) : ranges,
+                range -> order.merges()
+                        ? withRows(view, merge(view, keys))
+                        : order.groupParts() > 0 ? withRows(view, firstOfEachGroup(view, range)) : open(view, range, indexOnly),
                 index != null && indexOnly ? new EntryDecoder(table, index, columns) : new RowDecoder(table, columns),
                 filter);
     }
 
-    private RowCursor open(TableView view, KeyRange range) {
+    private RowCursor open(TableView view, KeyRange range, boolean entriesOnly) {
         if (index == null) {
-            return view.scan(range, descending);
+            return view.scan(range, order.descending());
         }
-        return indexOnly ? view.scanEntries(index, range, descending) : view.scan(index, range, descending);
+        return entriesOnly
+                ? view.scanEntries(index, range, order.descending())
+                : view.scan(index, range, order.descending());
+    }
+
+    private RowCursor merge(TableView view, KeyRanges keys) {
+        return new MergedCursor(
+                keys.sections(bounds, order), range -> open(view, range, true), order.descending(), order.movesNulls());
+    }
+
+    /** Opens a loose index scan, which seeks to the next group after each key. */
+    private RowCursor firstOfEachGroup(TableView view, KeyRange range) {
+        KeyCodec codec = index == null ? table.keyCodec() : table.indexCodec(index);
+        return new RowCursor() {
+            private RowCursor group = open(view, range, true);
+            private boolean started;
+
+            @Override
+            public boolean next() {
+                if (started) {
+                    byte[] prefix = codec.prefix(key(), order.groupParts());
+                    byte[] next = KeyRange.successorOfPrefix(prefix);
+                    KeyRange rest = order.descending()
+                            ? new KeyRange(range.from(), true, prefix, false)
+                            : new KeyRange(next, true, range.to(), false);
+                    if (order.descending() ? range.from() != null && !KeyRanges.precedes(range.from(), prefix) : !KeyRanges.precedes(next, range.to())) {
+                        return false;
+                    }
+                    group = open(view, rest, true);
+                }
+                started = true;
+                return group.next();
+            }
+
+            @Override
+            public byte[] key() {
+                return group.key();
+            }
+
+            @Override
+            public byte[] row() {
+                return group.row();
+            }
+        };
+    }
+
+    /** Fetches the rows for a cursor over index entries, unless the scan needs only the entries. */
+    private RowCursor withRows(TableView view, RowCursor source) {
+        if (index == null || indexOnly) {
+            return source;
+        }
+        IndexEntries entries = table.entries(index);
+        return new RowCursor() {
+            @Override
+            public boolean next() {
+                return source.next();
+            }
+
+            @Override
+            public byte[] key() {
+                return entries.rowKey(source.key());
+            }
+
+            @Override
+            public byte[] row() {
+                return Objects.requireNonNull(view.get(key()), "index entry without a row");
+            }
+        };
     }
 }
