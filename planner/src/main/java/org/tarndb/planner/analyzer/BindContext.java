@@ -2,6 +2,8 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.catalog.ColumnDef;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -187,7 +189,19 @@ public final class BindContext {
     }
 
     public SqlType type(TypeName name) {
-        return TypeNames.toSqlType(name, names);
+        return TypeNames.toSqlType(name, namesFor(name));
+    }
+
+    /** Resolves the name of a type or a domain. */
+    public ColumnDef declare(TypeName name) {
+        return TypeNames.declare(name, namesFor(name));
+    }
+
+    private NameResolver namesFor(TypeName type) {
+        if (!BuiltinTypes.names().contains(type.builtinName())) {
+            privileges.addOtherUse();
+        }
+        return names;
     }
 
     /** Returns the registry name of a function. No schema other than {@code pg_catalog} contains functions. */

@@ -180,7 +180,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitCast(Cast node) {
-        ColumnDef declared = TypeNames.declare(node.type(), context.names());
+        ColumnDef declared = context.declare(node.type());
         Expr value = cast(node, declared.type());
         DomainDef.Use domain = declared.domain();
         boolean checked = Objects.equals(domain, domains.of(node.operand()));

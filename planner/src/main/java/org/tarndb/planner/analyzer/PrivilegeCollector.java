@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.Catalog;
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -19,6 +21,8 @@ import org.tarndb.storage.catalog.SchemaObject;
 public final class PrivilegeCollector {
     private final List<Requirement> requirements = new ArrayList<>(2);
     private final Set<NamedTable> targets = Collections.newSetFromMap(new IdentityHashMap<>(1));
+    private final List<Predicate<Catalog>> systemViews = new ArrayList<>(0);
+    private boolean usesOtherObjects;
     private @Nullable SchemaObject view;
 
     public void add(SchemaObject object, Privilege privilege) {
@@ -35,6 +39,16 @@ public final class PrivilegeCollector {
         if (!targets.contains(item)) {
             add(relation, Privilege.SELECT);
         }
+    }
+
+    /** Records a system view, with a test of whether its name still denotes it in another catalog. */
+    public void addSystemView(Predicate<Catalog> resolves) {
+        systemViews.add(resolves);
+    }
+
+    /** Records a use of the catalog that requires no privilege, such as the name of a user-defined type. */
+    public void addOtherUse() {
+        usesOtherObjects = true;
     }
 
     /** Marks the FROM item through which a statement finds the rows to modify. */
@@ -54,6 +68,7 @@ public final class PrivilegeCollector {
     }
 
     public RequiredPrivileges result() {
-        return new RequiredPrivileges(List.copyOf(requirements));
+        return new RequiredPrivileges(
+List.copyOf(requirements), usesOtherObjects || !requirements.isEmpty() ? List.of() : List.copyOf(systemViews));
     }
 }

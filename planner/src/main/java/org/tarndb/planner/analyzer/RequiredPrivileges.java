@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.function.Predicate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Authorizer;
@@ -7,9 +8,13 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 
-/** The privileges that a plan needs. Plans are shared between users, so each execution checks them. Immutable. */
-public record RequiredPrivileges(List<Requirement> requirements) {
-    public static final RequiredPrivileges NONE = new RequiredPrivileges(List.of());
+/**
+ * The privileges that a plan needs. Plans are shared between users, so each execution checks them. Immutable.
+ *
+ * @param systemViews if the statement names only system views, a test for each name that no object of a catalog hides it
+ */
+public record RequiredPrivileges(List<Requirement> requirements, List<Predicate<Catalog>> systemViews) {
+    public static final RequiredPrivileges NONE = new RequiredPrivileges(List.of(), List.of());
 
     /**
      * One privilege on one object.

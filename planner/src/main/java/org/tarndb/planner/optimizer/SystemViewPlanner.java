@@ -1,5 +1,10 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.storage.type.SqlType;
+import org.jspecify.annotations.Nullable;
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.core.TableScan;
@@ -37,43 +42,48 @@ final class SystemViewPlanner {
             List<RexNode> conjuncts,
             List<Integer> fields,
             RequiredProperties required) {
-        List<Expr> tests = Rexes.toExpr(conjuncts);
-        ScanConditions conditions = ScanConditions.of(tests, TableTerms.ofColumns(view.columnTypes()));
-        ScanConditions.Bound best = null;
-        for (int key : view.keys()) {
-            ScanConditions.Bound bound = conditions.bestBound(key);
-            if (bound != null
-                    && isValueList(bound.sargable())
-                    && (best == null || bound.sargable().estimatedPoints() < best.sargable().estimatedPoints())) {
-                best = bound;
-            }
-        }
-        double scanned = view.estimatedRows();
+        TableTerms terms = TableTerms.ofColumns(view.columnTypes());
+        List<@Nullable Sargable> bounds = new ArrayList<>();
+        Rexes.toExpr(conjuncts).forEach(conjunct -> bounds.add(Sargable.of(conjunct, terms)));
+        Sargable best = bounds.stream()
+                .filter(bound -> bound != null && isSearchable(bound, view))
+                .min(Comparator.comparing((Sargable bound) -> !view.keys().contains(bound.term()))
+                        .thenComparingInt(Sargable::estimatedPoints)
+                        .thenComparingInt(bound -> view.keys().indexOf(bound.term())))
+                .orElse(null);
+        double found = view.estimatedRows();
+        double computed = found;
         VirtualScan.Search search = null;
         if (best != null) {
-            Sargable values = best.sargable();
-            VirtualTable.Column column = view.columns().get(values.term());
+            VirtualTable.Column column = view.columns().get(best.term());
             search = new VirtualScan.Search(
-                    values.term(), column.name(), column.type(), Sargable.keyBounds(List.of(values)).points().get(0));
-            scanned *= Math.min(1, values.estimatedPoints() / view.distinctValues(values.term()));
+                    best.term(), column.name(), column.type(), Sargable.keyBounds(List.of(best)).points().get(0));
+            found *= Math.min(1, best.estimatedPoints() / view.distinctValues(best.term()));
+            computed = view.keys().contains(best.term()) ? found : computed;
         }
-        double rows = scanned;
+        double rows = found;
         List<RexNode> residual = new ArrayList<>();
         for (int i = 0; i < conjuncts.size(); i++) {
-            if (best == null || !best.covered().contains(tests.get(i))) {
+            if (best == null || !best.exact() || !best.equals(bounds.get(i))) {
                 residual.add(conjuncts.get(i));
                 rows *= estimator.selectivity(scan, conjuncts.get(i));
             }
         }
-        Plan plan = view.scan(fields, search, scanned);
+        Plan plan = view.scan(fields, search, found);
         if (!residual.isEmpty()) {
             plan = new Filter(plan, ExprCompiler.compile(Logical.and(Rexes.toExpr(residual, fields::indexOf))), rows);
         }
-        return new Candidate(plan, scanned * ROW_COST, !required.hasOrder());
+        return new Candidate(plan, computed * ROW_COST, !required.hasOrder());
     }
 
-    private static boolean isValueList(Sargable bound) {
+    /** A column that is not a key is searched only for the values of outer rows, through a hash table. */
+    private static boolean isSearchable(Sargable bound, VirtualTable view) {
+        SqlType type = view.columnTypes().get(bound.term());
         return bound.intervals().isEmpty()
-                && bound.points().stream().noneMatch(point -> point.match() == KeyBounds.Match.NOT_DISTINCT);
+                && bound.points().stream().noneMatch(point -> point.match() == KeyBounds.Match.NOT_DISTINCT)
+                && (view.keys().contains(bound.term())
+                        || ((type.equals(SqlType.OID) || type.equals(SqlType.NAME))
+                                && bound.points().stream()
+                                        .anyMatch(point -> Exprs.contains(point.value(), CorrelationRef.class::isInstance))));
     }
 }

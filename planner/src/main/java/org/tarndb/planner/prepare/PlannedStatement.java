@@ -1,5 +1,7 @@
 package org.tarndb.planner.prepare;
 
+import org.tarndb.planner.exec.statement.RowsPlan;
+import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,9 +119,24 @@ public record PlannedStatement(
         }
     }
 
+    /**
+     * Returns whether the statement has the same meaning in a catalog. Migration tools alternate between DDL and queries
+     * of the system views, so the plans of these queries outlast schema changes.
+     */
+    public boolean isBoundTo(Catalog other) {
+        return catalog == other
+                || (readsOnlySystemViews()
+                        && catalog.schemas().equals(other.schemas())
+                        && privileges.systemViews().stream().allMatch(resolves -> resolves.test(other)));
+    }
+
+    private boolean readsOnlySystemViews() {
+        return plan instanceof RowsPlan && !plan.hasEffects() && asOfNodes.isEmpty() && !privileges.systemViews().isEmpty();
+    }
+
     /** Returns whether the catalog is unchanged and the tables are still roughly the same size. */
     public boolean isValidFor(ReadView view) {
-        if (catalog != view.catalog()) {
+        if (!isBoundTo(view.catalog())) {
             return false;
         }
         for (TableSize size : sizes) {

@@ -159,7 +159,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Returns whether the statement's names may now denote other objects. */
     boolean isStale() {
-        return planned.catalog() != session.preparer().planningView(parsed).catalog()
+        return !planned.isBoundTo(session.preparer().planningView(parsed).catalog())
                 || !session.searchPath().equals(parsed.path());
     }
 

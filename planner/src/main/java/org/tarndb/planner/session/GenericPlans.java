@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.exec.scan.VirtualScan;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.ZoneOffset;
@@ -114,7 +115,7 @@ final class GenericPlans {
         }
         try {
             return switch (type.kind()) {
-                case VARCHAR, UUID, ENUM, DATE, TIMESTAMP -> Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
+                case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP -> Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
                 default -> null;
             };
         } catch (TarnException e) {
@@ -160,6 +161,9 @@ final class GenericPlans {
     }
 
     private static Object accessPath(Plan node) {
+        if (node instanceof VirtualScan scan && scan.search() != null) {
+            return scan.search().column();
+        }
         if (!(node instanceof TableScan scan)) {
             return node.getClass();
         }

@@ -223,7 +223,7 @@ public final class SqlEngine implements AutoCloseable {
         planned = planVariant(session, parsed, view, context, new PlanVariants());
         // A plan for a catalog with uncommitted changes is of no use to other sessions.
         if (!(parsed.statement() instanceof SessionStatement)
-                && view.catalog() == database.confirmed().catalog()) {
+                && planned.isBoundTo(database.confirmed().catalog())) {
             parsed.setPlan(planned);
         }
         return planned;

@@ -236,7 +236,8 @@ final class ViewBuilder<T> {
         if (keyValue == null) {
             items = source.apply(scan);
         } else {
-            scan.selection = Objects.requireNonNull(keys.get(keyField)).select(scan.objects(), keyValue);
+            Key key = keys.get(keyField);
+            scan.selection = key == null ? null : key.select(scan.objects(), keyValue);
             if (scan.selection == null) {
                 return null;
             }

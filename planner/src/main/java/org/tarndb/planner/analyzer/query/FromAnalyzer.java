@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer.query;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.catalog.SearchPath;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -90,6 +91,9 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
         environment.context().references().add(node, name);
         VirtualTable system = compilation.sources().findSystemView(name);
         if (system != null) {
+            SearchPath path = names.path();
+            environment.context().privileges().addSystemView(
+                    catalog -> new NameResolver(catalog, path).resolve(node.name()).equals(name));
             return FromItem.of(
                     systemView(version == null ? system : system.asOf(version), name),
                     alias,

@@ -21,7 +21,7 @@ import org.tarndb.storage.type.SqlType;
  * A scan of rows that are computed on demand, such as those of a system view.
  *
  * @param fields the columns of the source to output
- * @param search the values of a key to which the scan is limited, or null
+ * @param search the values of a column to which the scan is limited, or null
  */
 public record VirtualScan(
         String name,
@@ -45,7 +45,7 @@ public record VirtualScan(
                 ExecutionContext context, List<Integer> fields, int keyField, @Nullable Object keyValue);
     }
 
-    /** The values to find in a key column. None of them matches NULL. */
+    /** The values to find in a column. None of them matches NULL. */
     public record Search(int field, String column, SqlType type, List<KeyBounds.Point> points) {}
 
     public VirtualScan {
