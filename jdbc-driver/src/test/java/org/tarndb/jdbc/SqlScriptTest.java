@@ -21,10 +21,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Runs the scripts in {@code src/test/sql} on Tarn and, in the extended tier, on PostgreSQL.
@@ -57,7 +58,6 @@ public class SqlScriptTest {
 
     @ParameterizedTest
     @MethodSource("scripts")
-    @Tag("memory-engine")
     void returnsExpectedResults(String name) throws Exception {
         String url = ExternalPrograms.ENABLED
                 ? createPostgresDatabase(name)
@@ -65,16 +65,26 @@ public class SqlScriptTest {
         run(SCRIPTS.resolve(name), () -> DriverManager.getConnection(url));
     }
 
-    /** Dumps and compacts constantly. An in-memory database does so before each commit returns. */
+    /** Returns a sample, unless scripts are selected. The build selects all of them when it tests the shaded jar. */
+    static List<String> sampledScripts() throws IOException {
+        return System.getProperty("scripts") == null ? Sweep.sample(scripts(), 8) : scripts();
+    }
+
+    /**
+     * Dumps and compacts constantly, and stores most strings outside their rows. An in-memory database dumps before each
+     * commit returns.
+     */
     @ParameterizedTest
-    @MethodSource("scripts")
+    @MethodSource("sampledScripts")
+    @Tag("shaded-jar")
     void returnsExpectedResultsFromRuns(String name) throws Exception {
         assumeFalse(ExternalPrograms.ENABLED);
         Path script = SCRIPTS.resolve(name);
         String database = Files.readString(script).contains("-- @reopen") ? directory.toString() : "mem:" + name;
         run(
                 script,
-                () -> DriverManager.getConnection("jdbc:tarn:" + database + ";default_engine=lsm;memtable_size=200B"));
+                () -> DriverManager.getConnection(
+                        "jdbc:tarn:" + database + ";default_engine=lsm;memtable_size=200B;large_value_size=3B"));
     }
 
     /** Expects the same results if DDL reads tables in the background. */
@@ -86,8 +96,8 @@ public class SqlScriptTest {
         String engine = name.length() % 2 == 0 ? "memory" : "lsm";
         run(
                 SCRIPTS.resolve(name),
-                () -> DriverManager.getConnection(
-                        "jdbc:tarn:" + directory + ";sync=off;online_ddl=prefer;default_engine=" + engine));
+                () -> DriverManager.getConnection("jdbc:tarn:" + directory
+                        + ";sync=off;online_ddl=prefer;large_value_size=3B;default_engine=" + engine));
     }
 
     static List<String> scriptsWithDdl() throws IOException {
@@ -100,11 +110,21 @@ public class SqlScriptTest {
         return names;
     }
 
+    static List<Arguments> enginesAndForms() {
+        String lsm = "lsm;memtable_size=200B";
+        return Sweep.sample(
+                List.of(
+                        Arguments.of("memory", "require"),
+                        Arguments.of("memory", "ONLINE"),
+                        Arguments.of(lsm, "require"),
+                        Arguments.of(lsm, "ONLINE")),
+                3);
+    }
+
     @ParameterizedTest
-    @CsvSource({"memory, require", "lsm;memtable_size=200B, require", "memory, ONLINE", "lsm;memtable_size=200B, ONLINE"
-    })
+    @MethodSource("enginesAndForms")
     void changesSchemaWithoutBlocking(String engine, String form) throws Exception {
-        assumeFalse(ExternalPrograms.ENABLED);
+        assumeFalse(Boolean.getBoolean("record"));
         String text = Files.readString(SCRIPTS.resolve("schema-changes.sql"));
         if (form.equals("ONLINE")) {
             text = Pattern.compile(
@@ -112,7 +132,8 @@ public class SqlScriptTest {
                     .matcher(text)
                     .replaceAll(match -> match.group(1) == null ? "$0" : "$1 ONLINE;");
         }
-        String url = "jdbc:tarn:" + directory.resolve("data") + ";sync=off;online_ddl=require;default_engine=" + engine;
+        String url = "jdbc:tarn:" + directory.resolve("data")
+                + ";sync=off;online_ddl=require;large_value_size=3B;default_engine=" + engine;
         run(Files.writeString(directory.resolve("schema-changes.sql"), text), () -> DriverManager.getConnection(url));
     }
 

@@ -11,6 +11,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
@@ -167,7 +168,7 @@ public final class Upsert {
                     table,
                     forUpdate ? LockKey.row(table.id(), holder) : key.lock,
                     updateMode != null ? updateMode : key.index == null ? LockMode.KEY_CHECK : LockMode.SHARE);
-            byte[] row = newest(holder);
+            byte[] row = newest(holder, key.index);
             if (row != null && (key.index == null || Arrays.equals(key.index.expectedKey(row), key.lock.key()))) {
                 if (!forUpdate) {
                     transaction.releaseLocksAfter(lockCount);
@@ -183,12 +184,15 @@ public final class Upsert {
         if (key.index != null) {
             return writer.uniqueChecks().findHolder(table, key.index, key.lock.key());
         }
-        return newest(key.lock.key()) == null ? null : key.lock.key();
+        return newest(key.lock.key(), null) == null ? null : key.lock.key();
     }
 
-    private byte @Nullable [] newest(byte[] key) {
+    /** Returns the newest version of a row, with the large values that an index, if any, reads. */
+    private byte @Nullable [] newest(byte[] key, @Nullable IndexEntries index) {
+        DatabaseVersion tip = statement.tip();
         byte[] own = written(key);
-        return own == null ? statement.rowIn(statement.tip(), table, key) : own == WriteSet.DELETED ? null : own;
+        byte[] row = own == null ? statement.rowIn(tip, table, key) : own == WriteSet.DELETED ? null : own;
+        return index == null ? row : statement.values().in(tip, table).attachIfPresent(index, row);
     }
 
     private byte @Nullable [] written(byte[] key) {

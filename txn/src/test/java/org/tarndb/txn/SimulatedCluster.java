@@ -14,14 +14,12 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.job.JobOptions;
@@ -51,7 +49,7 @@ final class SimulatedCluster implements AutoCloseable {
     }
 
     SimulatedCluster(DatabaseOptions options, JobOptions buildOptions) {
-        this.options = options;
+        this.options = TestDatabase.withLargeValues(options);
         this.buildOptions = buildOptions;
         UUID id = UUID.randomUUID();
         for (int i = 0; i < 3; i++) {
@@ -64,8 +62,7 @@ final class SimulatedCluster implements AutoCloseable {
         write((db, transaction) -> transaction.execute(
                 "CREATE TABLE",
                 Cancellation.never(),
-                scope -> scope.schema()
-                        .createTable(TestDatabase.table(new ColumnDef("B", SqlType.INTEGER, true, null)))));
+                scope -> scope.schema().createTable(TestDatabase.WITH_LARGE_VALUES)));
     }
 
     Node leader() {

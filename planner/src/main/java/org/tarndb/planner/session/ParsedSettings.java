@@ -105,6 +105,10 @@ record ParsedSettings(
         if (!isAuto(settings, ConnectionProperty.MEMTABLE_SIZE)) {
             storage = storage.withMemtableBytes(parseMemoryLimit(settings, ConnectionProperty.MEMTABLE_SIZE));
         }
+        if (!isAuto(settings, ConnectionProperty.LARGE_VALUE_SIZE)) {
+            long bytes = parseSize(settings, ConnectionProperty.LARGE_VALUE_SIZE);
+            storage = storage.withLargeValueBytes((int) Math.min(bytes, Integer.MAX_VALUE));
+        }
         return isAuto(settings, ConnectionProperty.CACHE_SIZE)
                 ? storage
                 : storage.withCacheBytes(parseMemoryLimit(settings, ConnectionProperty.CACHE_SIZE));

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
@@ -198,6 +199,7 @@ final class MonitoringViews {
                         optional(
                                 s -> s.named.index(),
                                 (IndexEntries index) -> index.index().name()))
+                .text("column_name", optional(s -> s.named.column(), ColumnDef::name))
                 .text("engine", s -> s.engine.sqlName())
                 .bigint("entries", s -> s.named.store().size())
                 .bigint("memory_bytes", s -> s.status.heapBytes())

@@ -11,6 +11,7 @@ import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.RowSchemas;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The effects of ALTER TABLE on a table definition. Each method returns a new definition and does not touch rows.
@@ -87,6 +88,11 @@ public final class TableAlterations {
         boolean inKey = table.primaryKey().contains(ordinal)
                 || table.entries().stream().anyMatch(index -> index.usesColumn(ordinal));
         if (!Casts.isIdentity(before, type) || (inKey && !KeyCodec.haveSameEncoding(before, type))) {
+            return false;
+        }
+        // A large value outlives the row schema in which it was written, so its encoding must not change.
+        if (before.kind() == TypeKind.ARRAY
+                && before.baseType().width() != type.baseType().width()) {
             return false;
         }
         for (IndexEntries index : table.entries()) {

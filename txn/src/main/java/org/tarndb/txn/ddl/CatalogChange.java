@@ -24,6 +24,7 @@ import org.tarndb.storage.codec.RecordCodec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.SequencePosition;
@@ -451,6 +452,9 @@ public sealed interface CatalogChange {
                                 + before.rows().size());
                     }
                     after = after.withRows(task.entries());
+                    for (int columnId : lastJobIn(table).conversion().rewrittenColumnIds()) {
+                        after = after.withLargeValues(after.largeValues().with(columnId, SortedStore.empty()));
+                    }
                 } else if (task.isComplete()) {
                     after = after.withIndex(new IndexVersion(store.getKey(), task.entries(), BuildCursor.END));
                 } else {

@@ -139,9 +139,10 @@ final class IndexBuilder {
                 : total;
         progress.setPhase(JobPhase.SCANNING);
         pacer.startScan(first.rowsCovered(), total);
+        List<IndexEntries> indexes = states.stream().map(BuildState::entries).toList();
         try (IndexLoader.Scan scan = IndexLoader.read(
-                states.stream().map(BuildState::entries).toList(),
-                first.rowsUpTo(limit),
+                indexes,
+                first.rowsUpTo(limit, indexes),
                 Math.min(Math.min(stepRows, maxRows), total),
                 sortSpace,
                 sortBytes,

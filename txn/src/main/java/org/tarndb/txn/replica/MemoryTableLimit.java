@@ -5,6 +5,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -59,6 +60,9 @@ final class MemoryTableLimit implements CommitPipeline.Limit {
         }
         long rowBytes = StoreStatus.of(data.rows()).loadedBytes();
         long bytes = rowBytes;
+        for (SortedStore values : data.largeValues().stores()) {
+            bytes += StoreStatus.of(values).loadedBytes();
+        }
         for (IndexVersion index : data.indexes()) {
             // The steps of a build are not commits, so its registration must account for the whole index.
             bytes += Math.max(StoreStatus.of(index.entries()).loadedBytes(), index.isComplete() ? 0 : rowBytes);

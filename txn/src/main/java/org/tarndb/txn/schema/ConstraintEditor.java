@@ -35,6 +35,7 @@ import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
 
 /** The operations of a running statement on constraints. See {@link SchemaEditor} for the locking rules and errors. */
@@ -76,13 +77,13 @@ public final class ConstraintEditor {
     }
 
     private void checkRows(DatabaseVersion version, TableDef table, RowCheck condition) {
-        RowCursor rows = new VersionReadView(
+        TableView view = new VersionReadView(
                         version, statement.catalog(), transaction.changes().writeSet(), transaction.writeSetIndexes())
-                .table(table)
-                .scan(KeyRange.all(), false);
+                .table(table);
+        RowCursor rows = view.scan(KeyRange.all(), false);
         while (rows.next()) {
             statement.throwIfCancelled();
-            condition.check(rows.key(), rows.row());
+            condition.check(rows.key(), view.largeValues().attach(table, rows.row(), condition::reads));
         }
     }
 

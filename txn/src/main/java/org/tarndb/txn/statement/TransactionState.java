@@ -22,6 +22,7 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
@@ -403,14 +404,16 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Reserves memory for the index entries that the commit creates in memory tables. Throws OUT_OF_MEMORY. */
     public void reserveIndexEntries() {
-        Catalog catalog = withOwnChanges(context.pipeline.tip().catalog());
+        DatabaseVersion tip = context.pipeline.tip();
+        Catalog catalog = withOwnChanges(tip.catalog());
         WriteSet rows = changes.writeSet();
         long bytes = 0;
         for (int i = 0; i < rows.tableCount(); i++) {
             TableDef table = catalog.table(rows.tableId(i));
             if (table != null && table.engine() == TableEngine.MEMORY) {
+                LargeValues values = rows.baseIn(tip, table.id()).largeValues();
                 for (IndexEntries index : table.entries()) {
-                    bytes += entryBytes(index, rows.changes(i));
+                    bytes += entryBytes(index, values.attach(table, rows.changes(i), index::reads));
                     reserveMemory(bytes);
                 }
             }

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.isolation.TableReads;
 import org.tarndb.txn.isolation.TableReads.ScanReads;
 
@@ -24,6 +25,11 @@ final class ReadTrackingTableView implements TableView {
     @Override
     public TableDef table() {
         return table.table();
+    }
+
+    @Override
+    public LargeValues largeValues() {
+        return table.largeValues();
     }
 
     @Override

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.LargeValues;
 
 /**
  * One table of a {@link ReadView}, with the same thread safety. Later writes, even by the same transaction, are not
@@ -11,6 +12,9 @@ import org.tarndb.storage.tree.KeyRange;
  */
 public interface TableView {
     TableDef table();
+
+    /** Returns the large values that the rows refer to. */
+    LargeValues largeValues();
 
     /** Returns the row with the key, or null. */
     byte @Nullable [] get(byte[] key);

@@ -9,6 +9,7 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
 
 /** A table view over a table version and the transaction's changes to it. */
@@ -30,6 +31,11 @@ final class VersionTableView implements TableView {
     @Override
     public TableDef table() {
         return table;
+    }
+
+    @Override
+    public LargeValues largeValues() {
+        return version.largeValues();
     }
 
     @Override
@@ -71,7 +77,8 @@ final class VersionTableView implements TableView {
 
     private EntryCursor mergedEntries(IndexDef index, KeyRange range, boolean descending) {
         IndexEntries entries = table.entries(index);
-        SortedStore own = changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes);
+        SortedStore own =
+                changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes, largeValues());
         return new EntryCursor(
                 entries, changes, entryCursor(index, range, descending), own.cursor(range, descending), descending);
     }

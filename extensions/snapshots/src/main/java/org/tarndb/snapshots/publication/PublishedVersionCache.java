@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.publication.PublicationStateFile.Entry;
 import org.tarndb.storage.error.TarnException;
@@ -65,9 +66,11 @@ public final class PublishedVersionCache implements Evictable {
         return entry != null && entry.snapshotId() == snapshotId ? publishedRows.get(location) : null;
     }
 
-    /** Returns the cached rows, whose runs must be kept. */
+    /** Returns the cached rows and large values, whose runs must be kept. */
     synchronized Collection<SortedStore> stores() {
-        return publishedRows.values().stream().map(TableVersion::rows).toList();
+        return publishedRows.values().stream()
+                .flatMap(table -> Stream.concat(Stream.of(table.rows()), table.largeValues().stores().stream()))
+                .toList();
     }
 
     /** Returns whether the snapshot is known to contain exactly the table's rows in {@code version}. */

@@ -122,7 +122,12 @@ final class ScanOperator implements Operator {
             count += found;
             cursor = found < wanted ? null : source;
             bytes += stepBytes;
-            step = stepBytes * GROWTH > Batch.MAX_BYTES ? 1 : Math.min(MAX_STEP, step * GROWTH);
+            if (decoder.readsLargeValues()) {
+                // Any row may fill the block, so the step stays 1.
+                bytes += found == 0 ? 0 : decoder.largeValueBytes(stepRows[0]);
+            } else {
+                step = stepBytes * GROWTH > Batch.MAX_BYTES ? 1 : Math.min(MAX_STEP, step * GROWTH);
+            }
         }
         return count;
     }
