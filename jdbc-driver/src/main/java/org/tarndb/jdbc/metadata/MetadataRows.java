@@ -1,5 +1,6 @@
 package org.tarndb.jdbc.metadata;
 
+import java.util.function.Function;
 import java.sql.DatabaseMetaData;
 import java.sql.Types;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ public final class MetadataRows {
         List<String> requested = types == null ? TABLE_TYPES : Arrays.asList(types);
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (TableInfo table :
-                findByPattern(session, catalog, schemaPattern, tablePattern, requested.contains("VIEW"))) {
+                findByPattern(session, session::tableNames, catalog, schemaPattern, tablePattern, requested.contains("VIEW"))) {
             if (requested.contains(table.type())) {
                 rows.add(row(
                         TableInfo.CATALOG,
@@ -98,7 +99,7 @@ public final class MetadataRows {
             @Nullable String columnPattern) {
         Predicate<String> filter = like(columnPattern);
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (TableInfo table : findByPattern(session, catalog, schemaPattern, tablePattern, true)) {
+        for (TableInfo table : findByPattern(session, session::tables, catalog, schemaPattern, tablePattern, true)) {
             for (int i = 0; i < table.columns().size(); i++) {
                 TableInfo.Column column = table.columns().get(i);
                 if (filter.test(column.name())) {
@@ -190,7 +191,7 @@ public final class MetadataRows {
     public static Rows tablePrivileges(
             Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (TableInfo table : findByPattern(session, catalog, schemaPattern, pattern, false)) {
+        for (TableInfo table : findByPattern(session, session::tables, catalog, schemaPattern, pattern, false)) {
             for (TableInfo.Grant grant : table.grants()) {
                 rows.add(row(
                         TableInfo.CATALOG,
@@ -468,6 +469,7 @@ public final class MetadataRows {
 
     private static List<TableInfo> findByPattern(
             Session session,
+            Function<TableInfo.Filter, List<TableInfo>> source,
             @Nullable String catalog,
             @Nullable String schemaPattern,
             @Nullable String tablePattern,
@@ -479,7 +481,7 @@ public final class MetadataRows {
         Predicate<String> names = like(tablePattern);
         TableInfo.Filter filter =
                 new TableInfo.Filter(exactMatch(tablePattern), (schema, name) -> names.test(name) && schemas.test(schema));
-        List<TableInfo> tables = new ArrayList<>(session.tables(filter));
+        List<TableInfo> tables = new ArrayList<>(source.apply(filter));
         if (includeViews) {
             tables.addAll(session.systemViews(filter));
         }
@@ -489,7 +491,7 @@ public final class MetadataRows {
 
     /** Compiles a case-sensitive LIKE pattern with backslash as its escape. A null pattern matches everything. */
     private static Predicate<String> like(@Nullable String pattern) {
-        return pattern == null
+        return pattern == null || pattern.equals("%")
                 ? name -> true
                 : Pattern.compile(regex(pattern), Pattern.DOTALL).asMatchPredicate();
     }

@@ -199,7 +199,9 @@ public final class BindContext {
 
     private NameResolver namesFor(TypeName type) {
         if (!BuiltinTypes.names().contains(type.builtinName())) {
-            privileges.addOtherUse();
+            SearchPath path = names.path();
+            boolean builtIn = names.find(type.name()) == null;
+            privileges.addBuiltIn(catalog -> builtIn && new NameResolver(catalog, path).find(type.name()) == null);
         }
         return names;
     }

@@ -21,8 +21,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 public final class PrivilegeCollector {
     private final List<Requirement> requirements = new ArrayList<>(2);
     private final Set<NamedTable> targets = Collections.newSetFromMap(new IdentityHashMap<>(1));
-    private final List<Predicate<Catalog>> systemViews = new ArrayList<>(0);
-    private boolean usesOtherObjects;
+    private final List<Predicate<Catalog>> builtIns = new ArrayList<>(0);
     private @Nullable SchemaObject view;
 
     public void add(SchemaObject object, Privilege privilege) {
@@ -41,14 +40,9 @@ public final class PrivilegeCollector {
         }
     }
 
-    /** Records a system view, with a test of whether its name still denotes it in another catalog. */
-    public void addSystemView(Predicate<Catalog> resolves) {
-        systemViews.add(resolves);
-    }
-
-    /** Records a use of the catalog that requires no privilege, such as the name of a user-defined type. */
-    public void addOtherUse() {
-        usesOtherObjects = true;
+    /** Records the name of a system view or a type, as a test that it denotes the same built-in object in a catalog. */
+    public void addBuiltIn(Predicate<Catalog> resolves) {
+        builtIns.add(resolves);
     }
 
     /** Marks the FROM item through which a statement finds the rows to modify. */
@@ -69,6 +63,6 @@ public final class PrivilegeCollector {
 
     public RequiredPrivileges result() {
         return new RequiredPrivileges(
-List.copyOf(requirements), usesOtherObjects || !requirements.isEmpty() ? List.of() : List.copyOf(systemViews));
+List.copyOf(requirements), requirements.isEmpty() ? List.copyOf(builtIns) : List.of());
     }
 }

@@ -11,9 +11,9 @@ import org.tarndb.storage.catalog.SchemaObject;
 /**
  * The privileges that a plan needs. Plans are shared between users, so each execution checks them. Immutable.
  *
- * @param systemViews if the statement names only system views, a test for each name that no object of a catalog hides it
+ * @param builtIns if the statement names no user-defined relation, a test for each name that a catalog does not hide it
  */
-public record RequiredPrivileges(List<Requirement> requirements, List<Predicate<Catalog>> systemViews) {
+public record RequiredPrivileges(List<Requirement> requirements, List<Predicate<Catalog>> builtIns) {
     public static final RequiredPrivileges NONE = new RequiredPrivileges(List.of(), List.of());
 
     /**

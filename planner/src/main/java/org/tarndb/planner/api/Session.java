@@ -151,6 +151,9 @@ public interface Session extends AutoCloseable {
     /** Describes the visible tables, views and sequences that pass a filter, in no particular order. */
     List<TableInfo> tables(TableInfo.Filter filter);
 
+    /** Lists the same objects as {@link #tables}, without their columns, indexes, foreign keys and grants. */
+    List<TableInfo> tableNames(TableInfo.Filter filter);
+
     /** Describes the visible tables that have a foreign key to a table that passes a filter. */
     List<TableInfo> tablesReferencing(TableInfo.Filter filter);
 

@@ -130,11 +130,29 @@ public final class PgObjects {
         }
 
         public Stream<PgRelation> relations() {
+            return listRelations().stream();
+        }
+
+        /** Functions call this for each row, and mostly ask for a table rather than for one of its indexes. */
+        private @Nullable PgRelation relation(Predicate<PgRelation> test) {
+            PgRelation main = objects.isEmpty() || !objects.get(0).kind().isRelation() ? null : PgRelation.of(objects.get(0));
+            if (main != null && test.test(main)) {
+                return main;
+            }
+            for (PgRelation relation : listRelations()) {
+                if (test.test(relation)) {
+                    return relation;
+                }
+            }
+            return null;
+        }
+
+        private List<PgRelation> listRelations() {
             BuiltIns system = builtIns.get();
             List<PgRelation> relations =
                     new ArrayList<>(key == null ? system.relations : system.relationsByKey.getOrDefault(key, List.of()));
             objects.forEach(object -> addRelations(object, relations));
-            return relations.stream();
+            return relations;
         }
 
         public Stream<PgRelation> relations(char kind) {
@@ -382,11 +400,11 @@ public final class PgObjects {
     }
 
     public @Nullable PgRelation relation(long oid) {
-        return first(withOid(oid).relations(), relation -> relation.oid() == oid);
+        return withOid(oid).relation(relation -> relation.oid() == oid);
     }
 
     public @Nullable PgRelation relation(ObjectName name) {
-        return first(inSchema(name, name.name()).relations(), relation -> relation.name().equals(name));
+        return inSchema(name, name.name()).relation(relation -> relation.name().equals(name));
     }
 
     public @Nullable PgConstraint constraint(long oid) {

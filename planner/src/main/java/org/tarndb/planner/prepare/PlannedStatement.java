@@ -127,11 +127,11 @@ public record PlannedStatement(
         return catalog == other
                 || (readsOnlySystemViews()
                         && catalog.schemas().equals(other.schemas())
-                        && privileges.systemViews().stream().allMatch(resolves -> resolves.test(other)));
+                        && privileges.builtIns().stream().allMatch(resolves -> resolves.test(other)));
     }
 
     private boolean readsOnlySystemViews() {
-        return plan instanceof RowsPlan && !plan.hasEffects() && asOfNodes.isEmpty() && !privileges.systemViews().isEmpty();
+        return plan instanceof RowsPlan && !plan.hasEffects() && asOfNodes.isEmpty() && !privileges.builtIns().isEmpty();
     }
 
     /** Returns whether the catalog is unchanged and the tables are still roughly the same size. */

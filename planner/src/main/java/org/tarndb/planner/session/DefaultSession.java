@@ -413,8 +413,20 @@ public final class DefaultSession implements Session {
         return describe(view, TableDescriptions.findReferencing(view.catalog(), filter));
     }
 
+    @Override
+    public List<TableInfo> tableNames(TableInfo.Filter filter) {
+        Catalog catalog = view().catalog();
+        return accessible(TableDescriptions.find(catalog, filter))
+                .map(table -> TableDescriptions.withoutParts(catalog, table))
+                .toList();
+    }
+
+    private Stream<SchemaObject> accessible(Stream<SchemaObject> tables) {
+        return tables.filter(table -> searchPath().canAccess(table.name().schema()));
+    }
+
     private List<TableInfo> describe(ReadView view, Stream<SchemaObject> tables) {
-        return tables.filter(table -> searchPath().canAccess(table.name().schema()))
+        return accessible(tables)
                 .map(table -> TableDescriptions.describe(view, table))
                 .toList();
     }

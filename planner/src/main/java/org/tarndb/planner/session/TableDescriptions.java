@@ -28,9 +28,20 @@ import org.tarndb.txn.view.ReadView;
 final class TableDescriptions {
     private TableDescriptions() {}
 
+    static TableInfo withoutParts(Catalog catalog, SchemaObject object) {
+        ObjectName name = object.name();
+        String comment = catalog.comment(ObjectAddress.of(object));
+        return new TableInfo(
+                name.schema(), name.name(), typeOf(object), comment, List.of(), List.of(), List.of(), List.of(), () -> 0);
+    }
+
+    private static String typeOf(SchemaObject object) {
+        return (object.name().isTemporary() ? "TEMPORARY " : "") + object.kind();
+    }
+
     static TableInfo describe(ReadView view, SchemaObject object) {
         ObjectName name = object.name();
-        String type = (name.isTemporary() ? "TEMPORARY " : "") + object.kind();
+        String type = typeOf(object);
         String comment = view.catalog().comment(ObjectAddress.of(object));
         List<TableInfo.Column> columns = object.declaredColumns().stream()
                 .map(column ->

@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.regex.Pattern;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,8 @@ public record ColumnDef(
         @Stored(value = 4, nullable = true) @Nullable StoredSql expression,
         @Stored(5) Generation generation,
         @Stored(value = 6, nullable = true) DomainDef.@Nullable Use domain) {
+    private static final Pattern NEXTVAL = Pattern.compile("^nextval\\('(?:public\\.)?([^']*)'\\)$");
+
     /** The GENERATED clause. */
     public enum Generation {
         NONE,
@@ -124,7 +127,7 @@ public record ColumnDef(
     public @Nullable String displayedDefault() {
         return expression == null || generation != Generation.NONE
                 ? null
-                : expression.text().replaceFirst("^nextval\\('(?:public\\.)?([^']*)'\\)$", "nextval('$1'::regclass)");
+                : NEXTVAL.matcher(expression.text()).replaceFirst("nextval('$1'::regclass)");
     }
 
     public boolean isIdentity() {

@@ -41,6 +41,8 @@ public final class TableDef implements SchemaObject {
     private final List<Integer> droppedColumnNumbers;
     private final List<JobDef> jobs;
     private final long completedJobId;
+    /** The result of {@link #primaryKeyIndex()}, once computed. */
+    private volatile @Nullable IndexDef primaryKeyIndex;
     private final RowSchemas schemas;
     private final KeyCodec keyCodec;
     private final List<IndexEntries> entries;
@@ -394,12 +396,17 @@ public final class TableDef implements SchemaObject {
                 .toList();
     }
 
-    /** Returns the primary key in the form of an index, whose ID is {@link ForeignKeyDef#PRIMARY_KEY}. */
+    /** Returns the primary key as an index with the ID {@link ForeignKeyDef#PRIMARY_KEY}. */
     public IndexDef primaryKeyIndex() {
-        List<IndexColumn> key = primaryKey.stream()
-                .map(ordinal -> new IndexColumn(ordinal, false, false))
-                .toList();
-        return new IndexDef(ForeignKeyDef.PRIMARY_KEY, primaryKeyName, id, key, true, true, IndexState.ACTIVE);
+        IndexDef index = primaryKeyIndex;
+        if (index == null) {
+            List<IndexColumn> key = primaryKey.stream()
+                    .map(ordinal -> new IndexColumn(ordinal, false, false))
+                    .toList();
+            index = new IndexDef(ForeignKeyDef.PRIMARY_KEY, primaryKeyName, id, key, true, true, IndexState.ACTIVE);
+            primaryKeyIndex = index;
+        }
+        return index;
     }
 
     /** Returns the ordinals of the columns of this table that a foreign key references. */

@@ -92,7 +92,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
         VirtualTable system = compilation.sources().findSystemView(name);
         if (system != null) {
             SearchPath path = names.path();
-            environment.context().privileges().addSystemView(
+            environment.context().privileges().addBuiltIn(
                     catalog -> new NameResolver(catalog, path).resolve(node.name()).equals(name));
             return FromItem.of(
                     systemView(version == null ? system : system.asOf(version), name),

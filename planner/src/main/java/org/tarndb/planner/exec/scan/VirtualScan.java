@@ -87,29 +87,43 @@ public record VirtualScan(
     private List<@Nullable Object[]> find(Search key, ExecutionContext context) {
         Set<@Nullable Object> values = new LinkedHashSet<>();
         key.points.forEach(point -> values.addAll(point.keys(key.type, context)));
+        Searches searches = context.shared(this, Searches.class, Searches::new);
+        if (values.equals(searches.lastValues)) {
+            return searches.lastRows;
+        }
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (Object value : values) {
             List<@Nullable Object[]> found = source.rows(context, fields, key.field, Objects.requireNonNull(value));
-            rows.addAll(found != null
-                    ? found
-                    : context.shared(this, RowsByKey.class, () -> groupAllRows(key, context))
-                            .rows
-                            .getOrDefault(value, List.of()));
+            if (found == null) {
+                if (searches.allRows == null) {
+                    searches.allRows = groupAllRows(key, context);
+                }
+                found = searches.allRows.getOrDefault(value, List.of());
+            }
+            rows.addAll(found);
         }
+        searches.lastValues = values;
+        searches.lastRows = rows;
         return rows;
     }
 
-    private RowsByKey groupAllRows(Search key, ExecutionContext context) {
+    private Map<@Nullable Object, List<@Nullable Object[]>> groupAllRows(Search key, ExecutionContext context) {
         Map<@Nullable Object, List<@Nullable Object[]>> groups = new HashMap<>();
         for (@Nullable Object[] row : allRows(context, Stream.concat(fields.stream(), Stream.of(key.field)).toList())) {
             groups.computeIfAbsent(row[fields.size()], unused -> new ArrayList<>()).add(Arrays.copyOf(row, fields.size()));
         }
-        return new RowsByKey(groups);
+        return groups;
     }
 
     /** The rows of one execution, which a correlated subquery scans many times. */
     private record AllRows(List<@Nullable Object[]> rows) {}
 
-    /** The rows of one execution, for the key values that the source cannot find. */
-    private record RowsByKey(Map<@Nullable Object, List<@Nullable Object[]>> rows) {}
+    /** The state of one execution. A join repeats a search for each column of a table, so the last result is kept. */
+    private static final class Searches {
+        Set<@Nullable Object> lastValues = Set.of();
+        List<@Nullable Object[]> lastRows = List.of();
+        /** All rows by key, once the source has been unable to find a value. */
+        @Nullable
+        Map<@Nullable Object, List<@Nullable Object[]>> allRows;
+    }
 }

@@ -1,5 +1,8 @@
 package org.tarndb.planner.optimizer.predicate;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.Map;
 import java.util.function.Function;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.expr.ExprCompiler;
@@ -30,6 +33,9 @@ import org.tarndb.storage.type.TypeKind;
  * A matcher that converts conditions to {@link Sargable} form. Its methods return null if a condition does not match.
  */
 final class SargableMatcher {
+    private static final Map<String, Pattern> EXACT_PATTERNS =
+            Map.of("~~", Pattern.compile("([^%_\\\\]*)"), "~", Pattern.compile("\\^\\((\\w+)\\)\\$"));
+
     private final TableTerms terms;
 
     SargableMatcher(TableTerms terms) {
@@ -284,6 +290,10 @@ final class SargableMatcher {
 
     /** Matches LIKE or {@code starts_with} as the range of strings with a prefix. The call must still be checked. */
     private @Nullable Sargable prefix(Call call) {
+        Sargable only = onlyMatch(call);
+        if (only != null) {
+            return only;
+        }
         KeyLimit.Kind kind = switch (call.function().sqlName()) {
             case "~~" -> KeyLimit.Kind.PATTERN;
             case "^@", "starts_with" -> KeyLimit.Kind.PREFIX;
@@ -308,6 +318,24 @@ final class SargableMatcher {
         return upper instanceof Literal literal && literal.value() == null
                 ? null
                 : inexact(target, new Interval(lower, true, upper, false));
+    }
+
+    /** Matches a pattern that accepts only one string, such as the {@code ~ '^(name)$'} that psql sends. */
+    private @Nullable Sargable onlyMatch(Call call) {
+        Pattern form = EXACT_PATTERNS.get(call.function().sqlName());
+        Target target = form == null || call.arguments().size() != 2 ? null : target(call.arguments().get(0));
+        if (form == null
+                || target == null
+                || target.type.kind() == TypeKind.CHAR
+                || !target.accepts(SqlType.TEXT)
+                || !(NormalForm.of(call.arguments().get(1)) instanceof Literal literal && literal.value() instanceof String text)) {
+            return null;
+        }
+        Matcher exact = form.matcher(text);
+        return exact.matches()
+                ? new Sargable(
+                        target.term, List.of(new Point(new Literal(SqlType.TEXT, exact.group(1)), Match.EQUAL)), List.of(), false)
+                : null;
     }
 
     private static Literal fold(Expr limit) {
