@@ -3,6 +3,7 @@ package org.tarndb.planner.catalog;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
 
+import org.tarndb.storage.catalog.ObjectKind;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -223,6 +224,13 @@ public final class PgObjects {
             objects = distinct(Stream.concat(objects.stream(), catalog.objectsWithName(name.substring(1)).stream()));
         }
         return new Selection(objects, name);
+    }
+
+    /** Selects by a test of the names that {@link #withName} finds, and selects all built-in objects. */
+    public Selection withNames(Predicate<String> test) {
+        Stream<SchemaObject> arrays = catalog.objects().stream()
+                .filter(object -> object.kind() == ObjectKind.TYPE && test.test("_" + object.name().name()));
+        return new Selection(distinct(Stream.concat(catalog.objectsWithName(test).stream(), arrays)), null);
     }
 
     private static List<SchemaObject> distinct(Stream<SchemaObject> objects) {

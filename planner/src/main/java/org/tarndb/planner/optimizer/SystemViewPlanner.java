@@ -28,6 +28,8 @@ final class SystemViewPlanner {
     /** The cost of computing one row of a view. */
     private static final double ROW_COST = 8;
 
+    private static final int NAMES_PER_PREFIX = 20;
+
     private SystemViewPlanner() {}
 
     /**
@@ -48,7 +50,7 @@ final class SystemViewPlanner {
         Sargable best = bounds.stream()
                 .filter(bound -> bound != null && isSearchable(bound, view))
                 .min(Comparator.comparing((Sargable bound) -> !view.keys().contains(bound.term()))
-                        .thenComparingInt(Sargable::estimatedPoints)
+                        .thenComparingInt(SystemViewPlanner::valueCount)
                         .thenComparingInt(bound -> view.keys().indexOf(bound.term())))
                 .orElse(null);
         double found = view.estimatedRows();
@@ -57,8 +59,8 @@ final class SystemViewPlanner {
         if (best != null) {
             VirtualTable.Column column = view.columns().get(best.term());
             search = new VirtualScan.Search(
-                    best.term(), column.name(), column.type(), Sargable.keyBounds(List.of(best)).points().get(0));
-            found *= Math.min(1, best.estimatedPoints() / view.distinctValues(best.term()));
+                    best.term(), column.name(), column.type(), Sargable.keyBounds(List.of(best)));
+            found *= Math.min(1, valueCount(best) / view.distinctValues(best.term()));
             computed = view.keys().contains(best.term()) ? found : computed;
         }
         double rows = found;
@@ -76,11 +78,23 @@ final class SystemViewPlanner {
         return new Candidate(plan, computed * ROW_COST, !required.hasOrder());
     }
 
+    private static int valueCount(Sargable bound) {
+        return bound.intervals().isEmpty() ? bound.estimatedPoints() : NAMES_PER_PREFIX;
+    }
+
     /** A column that is not a key is searched only for the values of outer rows, through a hash table. */
     private static boolean isSearchable(Sargable bound, VirtualTable view) {
         SqlType type = view.columnTypes().get(bound.term());
-        return bound.intervals().isEmpty()
-                && bound.points().stream().noneMatch(point -> point.match() == KeyBounds.Match.NOT_DISTINCT)
+        if (!bound.intervals().isEmpty()) {
+            Sargable.Interval interval = bound.intervals().get(0);
+            return view.keys().contains(bound.term())
+                    && type.equals(SqlType.NAME)
+                    && bound.points().isEmpty()
+                    && bound.intervals().size() == 1
+                    && interval.lower() != null
+                    && interval.upper() != null;
+        }
+        return bound.points().stream().noneMatch(point -> point.match() == KeyBounds.Match.NOT_DISTINCT)
                 && (view.keys().contains(bound.term())
                         || ((type.equals(SqlType.OID) || type.equals(SqlType.NAME))
                                 && bound.points().stream()

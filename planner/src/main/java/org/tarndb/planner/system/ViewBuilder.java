@@ -1,5 +1,6 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.planner.catalog.PgObjects.Selection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class ViewBuilder<T> {
             if (value instanceof Long oid && this != OID && !PgObjects.isDerivedFromId(oid)) {
                 return null;
             }
-            Selection named = value instanceof Long oid ? objects.withOid(oid) : objects.withName((String) value);
+            Selection named = value instanceof Long oid ? objects.withOid(oid) : value instanceof VirtualScan.Range range ? objects.withNames(range::contains) : objects.withName((String) value);
             return this == REFERENCED_OID || this == REFERENCED_NAME ? named.withDependents() : named;
         }
     }
@@ -241,7 +242,10 @@ final class ViewBuilder<T> {
             if (scan.selection == null) {
                 return null;
             }
-            items = source.apply(scan).filter(item -> keyValue.equals(value(item, keyField, scan)));
+            items = source.apply(scan).filter(item -> {
+                Object value = value(item, keyField, scan);
+                return keyValue instanceof VirtualScan.Range range ? value != null && range.contains(value) : keyValue.equals(value);
+            });
         }
         List<@Nullable Object[]> rows = new ArrayList<>();
         items.forEach(item -> {

@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -159,6 +160,20 @@ public final class Catalog {
             }
         }
         return List.copyOf(found.values());
+    }
+
+    /** Returns the objects whose name, or the name of one of whose indexes and constraints, passes a test. */
+    public List<SchemaObject> objectsWithName(Predicate<String> test) {
+        List<SchemaObject> found = new ArrayList<>();
+        for (SchemaObject object : objects()) {
+            for (Outline.Name name : Objects.requireNonNull(graph.outlines().get(object.id())).names.keySet()) {
+                if (test.test(name.name().name())) {
+                    found.add(object);
+                    break;
+                }
+            }
+        }
+        return found;
     }
 
     /** Returns the object that has an ID, or that has an index or constraint with that ID. Returns null if none does. */

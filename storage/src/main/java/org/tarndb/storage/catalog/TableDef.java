@@ -396,7 +396,7 @@ public final class TableDef implements SchemaObject {
                 .toList();
     }
 
-    /** Returns the primary key as an index with the ID {@link ForeignKeyDef#PRIMARY_KEY}. */
+    /** Returns the primary key in the form of an index, whose ID is {@link ForeignKeyDef#PRIMARY_KEY}. */
     public IndexDef primaryKeyIndex() {
         IndexDef index = primaryKeyIndex;
         if (index == null) {

@@ -37,7 +37,7 @@ public record VirtualScan(
         /**
          * Returns some fields of the rows, in the internal representation of their types.
          *
-         * @param keyValue the value that the rows must have in {@code keyField}, or null for all rows
+         * @param keyValue the value or the {@link Range} that the rows must have in {@code keyField}, or null for all rows
          * @return null if there is a key value, and the source would have to compute all rows to find it
          */
         @Nullable
@@ -45,8 +45,14 @@ public record VirtualScan(
                 ExecutionContext context, List<Integer> fields, int keyField, @Nullable Object keyValue);
     }
 
-    /** The values to find in a column. None of them matches NULL. */
-    public record Search(int field, String column, SqlType type, List<KeyBounds.Point> points) {}
+    /** The values to find in a column, none of which matches NULL, or one interval in a key that holds names. */
+    public record Search(int field, String column, SqlType type, KeyBounds bounds) {}
+
+    /** An interval of values. */
+    @FunctionalInterface
+    public interface Range {
+        boolean contains(Object value);
+    }
 
     public VirtualScan {
         outputTypes = List.copyOf(outputTypes);
@@ -56,7 +62,7 @@ public record VirtualScan(
     @Override
     public String describe() {
         return "VirtualScan " + name
-                + (search == null ? "" : " " + search.column + " " + new KeyBounds(List.of(search.points), List.of()));
+                + (search == null ? "" : " " + search.column + " " + search.bounds);
     }
 
     @Override
@@ -85,8 +91,15 @@ public record VirtualScan(
     }
 
     private List<@Nullable Object[]> find(Search key, ExecutionContext context) {
+        if (key.bounds.points().isEmpty()) {
+            KeyBounds.Interval interval = key.bounds.intervals().get(0);
+            Bound lower = Bound.evaluate(key.type, interval.lower(), interval.lowerInclusive(), true, context);
+            Bound upper = Bound.evaluate(key.type, interval.upper(), interval.upperInclusive(), false, context);
+            Range range = value -> admits(lower, 1, key.type, value) && admits(upper, -1, key.type, value);
+            return Objects.requireNonNull(source.rows(context, fields, key.field, range));
+        }
         Set<@Nullable Object> values = new LinkedHashSet<>();
-        key.points.forEach(point -> values.addAll(point.keys(key.type, context)));
+        key.bounds.points().get(0).forEach(point -> values.addAll(point.keys(key.type, context)));
         Searches searches = context.shared(this, Searches.class, Searches::new);
         if (values.equals(searches.lastValues)) {
             return searches.lastRows;
@@ -105,6 +118,13 @@ public record VirtualScan(
         searches.lastValues = values;
         searches.lastRows = rows;
         return rows;
+    }
+
+    /** Tests a value against one end of an interval. {@code side} is 1 for the lower end and -1 for the upper. */
+    private static boolean admits(Bound bound, int side, SqlType type, Object value) {
+        return bound.value() == null
+                ? bound.kind() == Bound.Kind.OPEN
+                : side * Integer.signum(type.compare(value, bound.value())) >= (bound.inclusive() ? 0 : 1);
     }
 
     private Map<@Nullable Object, List<@Nullable Object[]>> groupAllRows(Search key, ExecutionContext context) {
