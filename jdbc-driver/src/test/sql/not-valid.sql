@@ -262,3 +262,28 @@ SELECT conname, convalidated FROM pg_constraint WHERE conrelid = 'e'::regclass;
 --> ec|true
 --> ef|true
 --> en|true
+
+-- SET DEFAULT fails at once if the default is the removed key. Other defaults are checked at commit.
+CREATE TABLE kinds (id int PRIMARY KEY);
+CREATE TABLE things (kind int DEFAULT 1);
+ALTER TABLE things ADD FOREIGN KEY (kind) REFERENCES kinds ON DELETE SET DEFAULT ON UPDATE SET DEFAULT INITIALLY DEFERRED NOT VALID;
+INSERT INTO kinds VALUES (1), (2);
+--> COUNT 2
+INSERT INTO things VALUES (2);
+--> COUNT 1
+BEGIN;
+DELETE FROM kinds WHERE id = 1;
+--> COUNT 1
+DELETE FROM kinds WHERE id = 2;
+--> COUNT 1
+INSERT INTO kinds VALUES (1);
+--> COUNT 1
+COMMIT;
+BEGIN;
+DELETE FROM kinds;
+--> ERROR 23503
+ROLLBACK;
+BEGIN;
+UPDATE kinds SET id = 3;
+--> ERROR 23503
+ROLLBACK;

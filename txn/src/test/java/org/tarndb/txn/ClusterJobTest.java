@@ -24,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
@@ -40,9 +42,11 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.SimulatedCluster.Node;
+import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobSettings;
@@ -324,6 +328,44 @@ class ClusterJobTest {
             assertEquals(registered && !provisional, finish(), "after " + rounds + " entries");
             assertEquals(registered && !provisional, migration.failure() == null);
         }
+    }
+
+    @Test
+    void pausesIndexOfNotValidKeyUntilLeaderStepsDown() {
+        load(List.of(Alteration.REFERENCE_B), false);
+        Node leader = cluster.leader();
+        holdJobs(leader);
+        ForeignKeySpec key = new ForeignKeySpec(
+                "F",
+                List.of(Alteration.ID),
+                Alteration.PARENT,
+                List.of(),
+                ReferentialAction.NO_ACTION,
+                ReferentialAction.NO_ACTION,
+                false,
+                false);
+        cluster.write((db, transaction) -> transaction.execute("ALTER", Cancellation.never(), scope -> {
+            scope.schema().constraints().addForeignKey(table(leader), key, ForeignKeyState.NOT_VALID);
+            return 0;
+        }));
+        cluster.replicate();
+        Job job = Objects.requireNonNull(leader.db.database.jobs().find(new ObjectName("public", "F")));
+        assertTrue(job.completesActiveIndex());
+        leader.client(() -> job.alter(settings -> settings.withPaused(true), Cancellation.never()))
+                .result();
+        leader.db.scheduler.holdFutureActors(name -> false);
+        leader.db.scheduler.background("tarn-job-F").release();
+
+        migrate(false);
+        for (int i = 0; i < 20; i++) {
+            round();
+        }
+        assertTrue(table(leader).completedJobId() != 0, "the validation of another key does not need the index");
+        assertEquals(JobPhase.PAUSED, job.status().phase());
+
+        leader.stepDown();
+        cluster.elect(1);
+        assertTrue(finish());
     }
 
     @Test

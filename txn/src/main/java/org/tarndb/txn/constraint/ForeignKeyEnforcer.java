@@ -144,8 +144,12 @@ public final class ForeignKeyEnforcer {
             if (mapping == null) {
                 continue;
             }
-            removedKeys.addOrDefer(mapping, key);
             KeyRemoval removal = new KeyRemoval(mapping, key, originalKey(table, rowKey), newRow);
+            if (removal.action() == ReferentialAction.SET_DEFAULT) {
+                removedKeys.add(mapping, key); // The default may be that key. PostgreSQL never defers this check.
+            } else {
+                removedKeys.addOrDefer(mapping, key);
+            }
             if (removal.action() != ReferentialAction.NO_ACTION) {
                 actions.add(removal);
             }

@@ -213,6 +213,7 @@ final class IndexBuilder {
         StepCommit install = new StepCommit(index, tree, from.index().cursor(), end, options, clock, progress);
         progress.setPhase(JobPhase.CATCHING_UP);
         throttle.startStep(scanStartNanos);
+        boolean tooFarBehind = false;
         while (throttle.nextRound()) {
             pacer.check(1); // Sleeping here would only increase the backlog.
             BuildState state = BuildState.find(pipeline.tip(), index);
@@ -220,7 +221,10 @@ final class IndexBuilder {
                 return new StepOutcome.Retry();
             }
             long installThreshold = installThreshold();
-            if (!tree.isNear(state.rows()) || tree.countChanges(state.rows(), installThreshold) >= installThreshold) {
+            if (tooFarBehind
+                    || !tree.isNear(state.rows())
+                    || tree.countChanges(state.rows(), installThreshold) >= installThreshold) {
+                tooFarBehind = false;
                 Conflict conflict = catchUp(tree, state);
                 if (conflict != null) {
                     return resolveConflict(state, conflict);
@@ -239,6 +243,7 @@ final class IndexBuilder {
                     return new StepOutcome.Retry();
                 }
                 throttle.recordFailedInstall();
+                tooFarBehind = true;
             }
         }
         stepRows = Math.max(1, Math.min(stepRows, from.rows().size()) / 2);

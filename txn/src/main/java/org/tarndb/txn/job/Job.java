@@ -396,14 +396,14 @@ public final class Job {
      * Changes the job's settings. The rate limit and the pause take effect immediately.
      *
      * <p>On return the change is committed and survives a restart; the commit is retried after a cascading rollback. A
-     * change made during foreign key validation is kept only in memory.
+     * change made during foreign key validation, or while an active index is completed, is kept only in memory.
      *
      * @param waitCancellation cancels the wait for the commit; the change stays in effect but might not be durable
      * @throws TarnException {@code OBJECT_NOT_IN_STATE} if the job has ended; {@code DATABASE_READ_ONLY},
      *     {@code DATABASE_CLOSED}, {@code COMMIT_ROLLED_BACK}, or {@code OUTCOME_UNKNOWN} if the wait ends early
      */
     public void alter(UnaryOperator<JobSettings> change, Cancellation waitCancellation) {
-        if (kind() == JobKind.FOREIGN_KEY && optionsIn(pipeline.tip()) == null) {
+        if (completesActiveIndex() || (kind() == JobKind.FOREIGN_KEY && optionsIn(pipeline.tip()) == null)) {
             apply(change.apply(pacer.settings())); // Only an index that is being built can store settings.
             return;
         }
@@ -433,6 +433,22 @@ public final class Job {
             }
         } while (commit.isCascadingRollback() && pipeline.writeError() == null);
         commit.awaitConfirmed(waits);
+    }
+
+    /** Returns whether the job builds the entries of an index that is already active, and so cannot be canceled. */
+    public boolean completesActiveIndex() {
+        return !isEnded() && target instanceof JobTarget.Index && isDoneIn(pipeline.confirmed());
+    }
+
+    /** Returns whether this node has yet to complete one of the job's indexes, or a key that it may look up. */
+    boolean lacksIndexesIn(DatabaseVersion version) {
+        return version.hasIncompleteIndexes()
+                && version.catalog().tables().stream()
+                        .flatMap(current -> current.indexes().stream())
+                        .filter(index -> index.unique() || indexesIn(version).contains(index))
+                        .map(index -> BuildState.find(version, index))
+                        .anyMatch(state ->
+                                state != null && state.isActive() && !state.index().isComplete());
     }
 
     private @Nullable Map<String, String> optionsIn(DatabaseVersion version) {
@@ -488,11 +504,11 @@ public final class Job {
     void follow(DatabaseVersion confirmed) {
         Map<String, String> options = optionsIn(confirmed);
         // Validation keeps the settings of its supporting index, but a node that lags must not stay throttled.
-        if (options == null
-                && (kind() != JobKind.FOREIGN_KEY || confirmed.hasIncompleteIndexes() || !pipeline.isLeader())) {
+        if (options == null && (kind() != JobKind.FOREIGN_KEY || lacksIndexesIn(confirmed) || !pipeline.isLeader())) {
             options = Map.of();
         }
-        if (options != null && !options.equals(followedOptions)) {
+        // A former leader also drops the settings that it kept in memory, because nobody could change them.
+        if (options != null && (!options.equals(followedOptions) || !pipeline.isLeader())) {
             followedOptions = options;
             apply(JobSettings.of(options));
         }

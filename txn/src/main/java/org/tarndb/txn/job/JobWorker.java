@@ -283,7 +283,7 @@ final class JobWorker implements Runnable {
         if (job.isDoneIn(confirmed)) {
             return true;
         }
-        if (pipeline.isReplicated() && (!pipeline.isLeader() || confirmed.hasIncompleteIndexes())) {
+        if (pipeline.isReplicated() && (!pipeline.isLeader() || job.lacksIndexesIn(confirmed))) {
             validator.reset();
             buildIndexes(); // Installing another node's checkpoint can move the cursor back.
             job.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);

@@ -38,8 +38,11 @@ final class StepCommit implements Preparation {
         record Conflicting(BuildState state, StepTree.Conflict conflict) implements Cause {}
     }
 
-    /** The number of changes exempt from the time budget, since a retry would face about as many. */
+    /** The number of changes that may take more than one slice, since a retry would face about as many. */
     static final int MIN_LATCHED_CHANGES = 64;
+
+    /** The slices that those changes may take at first. Wide rows and slow expressions can need more. */
+    private static final int FIRST_MAX_SLICES = 10;
 
     /** The number of rows between clock reads, which amounts to a few microseconds of work. */
     private static final int CLOCK_INTERVAL = 4;
@@ -51,6 +54,8 @@ final class StepCommit implements Preparation {
     private final JobOptions options;
     private final Clock clock;
     private final JobProgress progress;
+    /** Doubles whenever it is exceeded, so that the step is installed in the end. */
+    private long maxSlices = FIRST_MAX_SLICES;
 
     StepCommit(
             IndexDef index,
@@ -122,9 +127,15 @@ final class StepCommit implements Preparation {
 
         @Override
         public void onRowProcessed() {
-            if (++ticks % CLOCK_INTERVAL == 0
-                    && changes > MIN_LATCHED_CHANGES
-                    && clock.nanoTime() - startNanos > options.sliceNanos()) {
+            if (++ticks % CLOCK_INTERVAL != 0) {
+                return;
+            }
+            long nanos = clock.nanoTime() - startNanos;
+            if (changes > MIN_LATCHED_CHANGES && nanos > options.sliceNanos()) {
+                throw new AbandonedException(new Cause.TooFarBehind());
+            }
+            if (nanos / maxSlices > options.sliceNanos()) {
+                maxSlices *= 2;
                 throw new AbandonedException(new Cause.TooFarBehind());
             }
         }

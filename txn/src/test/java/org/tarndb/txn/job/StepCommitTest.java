@@ -155,21 +155,8 @@ class StepCommitTest {
     /** An abandoned attempt must leave the step's tree intact, so that a later attempt can succeed. */
     @Test
     void abandonsStepWhenBacklogExceedsTimeBudget() {
-        ManualClock slow = new ManualClock();
-        Clock clock = new Clock() {
-            @Override
-            public long nanoTime() {
-                slow.advanceNanos(SLICE_NANOS / 10);
-                return slow.nanoTime();
-            }
-
-            @Override
-            public Instant now() {
-                return slow.now();
-            }
-        };
         JobOptions options = new JobOptions(Long.MAX_VALUE, 1_000, SLICE_NANOS, 1 << 20);
-        StepCommit step = step(100, options, clock);
+        StepCommit step = step(100, options, ticking(SLICE_NANOS / 10));
         write(5, 204);
         assertInstanceOf(StepCommit.Cause.TooFarBehind.class, assertAbandoned(step));
         assertInstanceOf(StepCommit.Cause.TooFarBehind.class, assertAbandoned(step));
@@ -178,8 +165,36 @@ class StepCommitTest {
             deletions = deletions.put(TABLE.id(), TABLE.keyCodec().encode(a), WriteSet.DELETED, true);
         }
         pipeline.prepare(Changes.ofRows(deletions), Durability.DEFAULT, null);
-        pipeline.prepare(step, null); // The remaining changes are exempt from the time budget.
+        pipeline.prepare(step, null); // The remaining changes may take more than a slice.
         assertIndexMatchesRows();
+    }
+
+    @Test
+    void abandonsStepWithFewSlowChangesButAllowsMoreTimeEachAttempt() {
+        JobOptions options = new JobOptions(Long.MAX_VALUE, 1_000, SLICE_NANOS, 1 << 20);
+        StepCommit step = step(100, options, ticking(15 * SLICE_NANOS));
+        write(5, 8);
+        assertInstanceOf(StepCommit.Cause.TooFarBehind.class, assertAbandoned(step));
+        assertInstanceOf(StepCommit.Cause.TooFarBehind.class, assertAbandoned(step));
+        pipeline.prepare(step, null);
+        assertIndexMatchesRows();
+    }
+
+    /** Returns a clock that advances whenever it is read. */
+    private static Clock ticking(long nanosPerRead) {
+        ManualClock slow = new ManualClock();
+        return new Clock() {
+            @Override
+            public long nanoTime() {
+                slow.advanceNanos(nanosPerRead);
+                return slow.nanoTime();
+            }
+
+            @Override
+            public Instant now() {
+                return slow.now();
+            }
+        };
     }
 
     @Test

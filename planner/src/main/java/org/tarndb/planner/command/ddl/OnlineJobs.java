@@ -176,6 +176,11 @@ final class OnlineJobs {
      *     the removal could not be recorded, in which case the job may resume when the database is reopened
      */
     static void cancelOrThrow(Job job, String statement, SessionControl session) {
+        if (job.completesActiveIndex()) {
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "cannot cancel the job for " + job.describe())
+                    .withDetail("The index is already in use.")
+                    .withHint("Pause the job, or drop the index or its constraint.");
+        }
         boolean removed = cancel(job, statement, session);
         if (job.status().phase() == JobPhase.DONE) {
             throw new TarnException(
