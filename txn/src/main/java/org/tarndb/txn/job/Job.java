@@ -447,8 +447,9 @@ public final class Job {
                         .flatMap(current -> current.indexes().stream())
                         .filter(index -> index.unique() || indexesIn(version).contains(index))
                         .map(index -> BuildState.find(version, index))
-                        .anyMatch(state ->
-                                state != null && state.isActive() && !state.index().isComplete());
+                        .anyMatch(state -> state != null
+                                && state.isActive()
+                                && !state.index().isComplete());
     }
 
     private @Nullable Map<String, String> optionsIn(DatabaseVersion version) {
