@@ -629,9 +629,11 @@ public final class RowWriter {
      */
     public void setConstraints(@Nullable List<ForeignKeyDef> keys, boolean deferred) {
         ConstraintModes before = transaction.constraintModes();
-        ConstraintModes after = keys == null ? before.withAll(deferred) : before.with(keys, deferred);
+        ConstraintModes after = keys == null ? before.withAll(deferred, transaction.changes()) : before.with(keys, deferred, transaction.changes());
+        if (!deferred) {
+            checkConstraints(key -> before.isDeferred(key) && !after.isDeferred(key));
+        }
         transaction.setConstraintModes(after);
-        checkConstraints(key -> before.isDeferred(key) && !after.isDeferred(key));
     }
 
     /** Applies the row changes of referential actions. */

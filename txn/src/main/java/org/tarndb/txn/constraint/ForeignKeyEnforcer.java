@@ -1,5 +1,7 @@
 package org.tarndb.txn.constraint;
 
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.storage.tree.DiffCursor;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -214,7 +216,7 @@ public final class ForeignKeyEnforcer {
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     public void checkAll(Predicate<ForeignKeyDef> filter) {
-        collectAll(filter);
+        collectAll(filter, true);
         check();
     }
 
@@ -226,7 +228,7 @@ public final class ForeignKeyEnforcer {
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     public void checkLate(Predicate<ForeignKeyDef> filter) {
-        collectAll(filter);
+        collectAll(filter, false);
         addedReferences.drain(checks::requireKeyExists);
         removedKeys.drain((mapping, key) -> {
             try {
@@ -239,13 +241,13 @@ public final class ForeignKeyEnforcer {
         });
     }
 
-    private void collectAll(Predicate<ForeignKeyDef> filter) {
+    private void collectAll(Predicate<ForeignKeyDef> filter, boolean skipsChecked) {
         Catalog catalog = statement.catalog();
         WriteSet writeSet = statement.changes().writeSet();
         for (int i = 0; i < writeSet.tableCount(); i++) {
             TableDef table = catalog.table(writeSet.tableId(i));
             if (table != null) {
-                collect(catalog, table, writeSet, filter);
+                collect(catalog, table, writeSet, filter, skipsChecked);
             }
         }
     }
@@ -276,13 +278,13 @@ public final class ForeignKeyEnforcer {
         removed.drain((unused, key) -> checks.requireUnreferenced(mapping, key, false));
     }
 
-    private void collect(Catalog catalog, TableDef table, WriteSet writeSet, Predicate<ForeignKeyDef> filter) {
+    private void collect(Catalog catalog, TableDef table, WriteSet writeSet, Predicate<ForeignKeyDef> filter, boolean skipsChecked) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
             if (filter.test(foreignKey)) {
                 ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
                 if (foreignKey.state() == ForeignKeyState.NOT_VALID) {
                     addedReferences.addDeferred(mapping);
-                } else {
+                } else if (!skipsChecked || !collectSinceLastCheck(mapping, false)) {
                     collectAddedReferences(mapping, writeSet);
                 }
             }
@@ -291,11 +293,55 @@ public final class ForeignKeyEnforcer {
             if (filter.test(reference.key())) {
                 if (reference.key().state() == ForeignKeyState.NOT_VALID) {
                     removedKeys.addDeferred(mapping(reference));
-                } else {
+                } else if (!skipsChecked || !collectSinceLastCheck(mapping(reference), true)) {
                     collectRemovedKeys(mapping(reference), writeSet);
                 }
             }
         }
+    }
+
+    /**
+     * Collects the added references or the removed keys since SET CONSTRAINTS checked a foreign key. Returns false if
+     * it has not, or if DDL has followed.
+     */
+    private boolean collectSinceLastCheck(ForeignKeyMapping mapping, boolean removed) {
+        Changes checked = statement.transaction().constraintModes().checkedChanges(mapping.key());
+        Changes changes = statement.changes();
+        TableDef table = removed ? mapping.referenced() : mapping.referencing();
+        DatabaseVersion tip = statement.tip();
+        if (checked == null
+                || !mapping.key().isActive()
+                || checked.catalogChanges().size() != changes.catalogChanges().size()
+                || checked.writeSet().baseIn(tip, table.id()) != changes.writeSet().baseIn(tip, table.id())) {
+            return false;
+        }
+        DiffCursor<byte[]> rows = changes.writeSet()
+                .changesOf(table.id())
+                .changesSince(checked.writeSet().changesOf(table.id()), KeyRange.all(), statement::throwIfCancelled);
+        while (rows.next()) {
+            byte[] key = keyIn(mapping, removed, rows.after());
+            if (removed) {
+                byte[] oldRow = rows.before() != null ? rows.before() : statement.rowIn(tip, table, rows.key());
+                byte[] oldKey = keyIn(mapping, true, oldRow);
+                if (oldKey != null && !Arrays.equals(oldKey, key)) {
+                    statement.lockKey(table, LockKey.row(table.id(), rows.key()), LockMode.KEY_WRITE);
+                    addCheck(removedKeys, mapping, oldKey);
+                }
+            } else if (key != null) {
+                addCheck(addedReferences, mapping, key);
+            }
+        }
+        return true;
+    }
+
+    /** Returns the key that a referenced row has, or that a referencing row refers to, or null. */
+    private byte @Nullable [] keyIn(ForeignKeyMapping mapping, boolean referenced, byte @Nullable [] row) {
+        if (row == null || row == WriteSet.DELETED) {
+            return null;
+        }
+        return referenced
+                ? mapping.keyOf(statement.values().attachKeys(mapping.referenced(), row))
+                : mapping.referencedBy(statement.values().attachKeys(mapping.referencing(), row));
     }
 
     /**
@@ -307,9 +353,7 @@ public final class ForeignKeyEnforcer {
         SortedStore before = mapping.key().isActive() ? SortedStore.empty() : keysBefore(mapping, changed);
         Cursor<byte[]> rows = changed.cursor(KeyRange.all());
         while (rows.next()) {
-            byte[] key = rows.value() == WriteSet.DELETED
-                    ? null
-                    : mapping.referencedBy(statement.values().attachKeys(mapping.referencing(), rows.value()));
+            byte[] key = keyIn(mapping, false, rows.value());
             if (key != null && before.get(key) == null) {
                 addCheck(addedReferences, mapping, key);
             }
@@ -354,13 +398,8 @@ public final class ForeignKeyEnforcer {
         }
         Cursor<byte[]> rows = writeSet.changesOf(tableId).cursor(KeyRange.all());
         while (rows.next()) {
-            byte[] oldRow = before.rows().get(rows.key());
-            byte[] oldKey = oldRow == null
-                    ? null
-                    : mappingBefore.keyOf(statement.values().attachKeys(mappingBefore.referenced(), oldRow));
-            byte[] newKey = rows.value() == WriteSet.DELETED
-                    ? null
-                    : mapping.keyOf(statement.values().attachKeys(mapping.referenced(), rows.value()));
+            byte[] oldKey = keyIn(mappingBefore, true, before.rows().get(rows.key()));
+            byte[] newKey = keyIn(mapping, true, rows.value());
             if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
                 // The row may have been updated before an online build made its columns a key.
                 statement.lockKey(mapping.referenced(), LockKey.row(tableId, rows.key()), LockMode.KEY_WRITE);

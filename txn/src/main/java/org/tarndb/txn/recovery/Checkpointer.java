@@ -434,6 +434,10 @@ public final class Checkpointer implements MaintenanceScheduler {
             maintenance.refreshManifest();
             maintenance.sweep(); // The next piece of output reuses the space of the replaced runs.
             backoffNanos = 0;
+            if (lastError == null) {
+                trigger.onSuccess(maintenance.checkpointCostBytes()); // A smaller database gets a smaller journal.
+                journal.expectCheckpointAt(trigger.dueAtBytes());
+            }
             succeeded();
             wake();
         }

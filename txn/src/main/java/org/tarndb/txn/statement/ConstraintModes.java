@@ -1,5 +1,7 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.txn.commit.Changes;
+import java.lang.ref.SoftReference;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,28 +11,48 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 /** A transaction's SET CONSTRAINTS state (ISO/IEC 9075-2, subclause 19.4). Immutable. */
 public final class ConstraintModes {
     /** Every constraint has its declared initial mode. */
-    public static final ConstraintModes INITIAL = new ConstraintModes(null, Map.of());
+    public static final ConstraintModes INITIAL = new ConstraintModes(null, Map.of(), Map.of());
+
+    private static final long ALL_KEYS = -1;
 
     /** Whether SET CONSTRAINTS ALL deferred the constraints, or null if it has not been used. */
     private final @Nullable Boolean all;
 
     private final Map<Long, Boolean> byKey;
 
-    private ConstraintModes(@Nullable Boolean all, Map<Long, Boolean> byKey) {
+    /** The transaction's changes when a key or {@link #ALL_KEYS} last became immediate. They retain replaced rows. */
+    private final Map<Long, SoftReference<Changes>> checked;
+
+    private ConstraintModes(
+            @Nullable Boolean all, Map<Long, Boolean> byKey, Map<Long, SoftReference<Changes>> checked) {
         this.all = all;
         this.byKey = Map.copyOf(byKey);
+        this.checked = Map.copyOf(checked);
     }
 
-    /** Returns the modes after SET CONSTRAINTS ALL. */
-    public ConstraintModes withAll(boolean deferred) {
-        return new ConstraintModes(deferred, Map.of());
+    /** Returns the modes after SET CONSTRAINTS ALL, which checks the changes unless it defers. */
+    public ConstraintModes withAll(boolean deferred, Changes changes) {
+        return new ConstraintModes(
+                deferred, Map.of(), deferred ? checked : Map.of(ALL_KEYS, new SoftReference<>(changes)));
     }
 
-    /** Returns the modes after SET CONSTRAINTS for specific keys. */
-    public ConstraintModes with(Collection<ForeignKeyDef> keys, boolean deferred) {
+    /** Returns the modes after SET CONSTRAINTS for specific keys, which checks the changes unless it defers. */
+    public ConstraintModes with(Collection<ForeignKeyDef> keys, boolean deferred, Changes changes) {
         Map<Long, Boolean> changed = new HashMap<>(byKey);
-        keys.forEach(key -> changed.put(key.id(), deferred));
-        return new ConstraintModes(all, changed);
+        Map<Long, SoftReference<Changes>> nowChecked = new HashMap<>(checked);
+        for (ForeignKeyDef key : keys) {
+            changed.put(key.id(), deferred);
+            if (!deferred) {
+                nowChecked.put(key.id(), new SoftReference<>(changes));
+            }
+        }
+        return new ConstraintModes(all, changed, nowChecked);
+    }
+
+    /** Returns earlier changes of the transaction that have been checked against a key, or null. */
+    public @Nullable Changes checkedChanges(ForeignKeyDef key) {
+        SoftReference<Changes> changes = checked.getOrDefault(key.id(), checked.get(ALL_KEYS));
+        return changes == null ? null : changes.get();
     }
 
     /** Returns whether the key is checked at commit rather than at the end of each statement. */
