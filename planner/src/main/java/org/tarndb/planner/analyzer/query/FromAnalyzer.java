@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer.query;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.catalog.SearchPath;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -52,8 +53,6 @@ import org.tarndb.storage.error.ErrorCode;
  * @param lateral the environment of a LATERAL item, in which the items to its left are outer rows
  */
 record FromAnalyzer(Environment environment, Environment lateral) implements TableReferenceVisitor<FromItem> {
-    private static final double SYSTEM_VIEW_ROWS = 100;
-
     /** Analyzes a FROM list. An empty list has one row without columns. */
     FromItem analyze(List<TableReference> items) {
         return items.stream()
@@ -92,6 +91,9 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
         environment.context().references().add(node, name);
         VirtualTable system = compilation.sources().findSystemView(name);
         if (system != null) {
+            SearchPath path = names.path();
+            environment.context().privileges().addBuiltIn(
+                    catalog -> new NameResolver(catalog, path).resolve(node.name()).equals(name));
             return FromItem.of(
                     systemView(version == null ? system : system.asOf(version), name),
                     alias,
@@ -119,7 +121,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
 
     private AnalyzedQuery systemView(VirtualTable view, ObjectName name) {
         return AnalyzedQuery.of(
-                OperatorRel.leaf(environment.compilation().cluster(), view.scan(SYSTEM_VIEW_ROWS), List.of()),
+                environment.compilation().scan(view),
                 view.columns().stream()
                         .map(column -> new ResultColumn(column.name(), column.name(), column.type(), true, name))
                         .toList());
