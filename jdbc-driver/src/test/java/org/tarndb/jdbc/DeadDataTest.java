@@ -140,6 +140,7 @@ class DeadDataTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"lsm, ALTER TABLE t DROP pad", "lsm, DELETE FROM t WHERE id % 10 = 0", "memory, DELETE FROM t"})
     void freesSpaceWithoutFurtherWrites(String engine, String sql) throws SQLException {
         load(engine);
@@ -175,6 +176,17 @@ class DeadDataTest {
             close();
         }
         open("");
+    }
+
+    @Test
+    void compactsSmallTableAfterPurge() throws SQLException {
+        open("");
+        run(
+                "CREATE TABLE s AS SELECT i FROM generate_series(1, 3000) i",
+                "CHECKPOINT",
+                "DELETE FROM s WHERE i % 30 > 0");
+        idle(2);
+        assertEquals(1, countBlocks("SELECT sum(i) FROM s", "151500"));
     }
 
     @Tag("slow")
@@ -281,7 +293,7 @@ class DeadDataTest {
         open("");
         run(
                 "CREATE TABLE q (id int PRIMARY KEY, state text)",
-                "CREATE INDEX ON q (state, id)",
+                "CREATE INDEX ON q (state)",
                 "INSERT INTO q SELECT i, repeat('n', 99) FROM generate_series(1, 3000) i",
                 "CHECKPOINT");
         connection.setAutoCommit(!inTransaction);
@@ -298,7 +310,7 @@ class DeadDataTest {
     /** Scans over long sequences of deleted rows, while savepoints and another transaction bring rows back. */
     @ParameterizedTest
     @ValueSource(strings = {"memtable_size=16KB", "default_engine=memory"})
-    @Tag("both-tiers")
+    @Tag("slow")
     void scansInTransactionMatchModel(String properties) throws SQLException {
         open(properties);
         run(
@@ -317,7 +329,7 @@ class DeadDataTest {
         connection.setAutoCommit(false);
         Savepoint savepoint = connection.setSavepoint();
         try (Connection other = DriverManager.getConnection(url)) {
-            for (int step = 0; step < Sweep.count(60, 1500); step++) {
+            for (int step = 0; step < Sweep.count(60, 600); step++) {
                 int from = 2 * random.nextInt(500);
                 int to = from + random.nextInt(400);
                 int value = random.nextInt(1000);

@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import org.tarndb.storage.store.SortedStore;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -356,6 +357,9 @@ public final class RowWriter {
             return new LockedRow(key, null);
         }
         byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
+        if (own == null && isUnchangedInTip(table, key)) {
+            return new LockedRow(key, row);
+        }
         byte[] current = own != null ? own : statement.rowIn(statement.tip(), table, key);
         if (table.layout().sameVersion(current, row)) {
             return new LockedRow(key, row);
@@ -374,6 +378,14 @@ public final class RowWriter {
             throw RunningStatement.concurrentUpdate(table, key);
         }
         return skipModified(table, key, mode);
+    }
+
+    /** Returns true if the view's row is certainly the newest committed one, which saves reading it from a run again. */
+    private boolean isUnchangedInTip(TableDef table, byte[] key) {
+        SortedStore newest = transaction.changes().writeSet().baseIn(statement.tip(), table.id()).rows();
+        return newest.hasRuns()
+                && newest.sharesEntry(view.writeSet().baseIn(view.version(), table.id()).rows(), key)
+                && view.writeSet().changesOf(table.id()).get(key) == null;
     }
 
     /** Returns whether a changed row is still the same row, with the same keys. */

@@ -328,7 +328,8 @@ public final class StoreMaintenance implements AutoCloseable {
             }
             double fraction = Math.max(DeadData.obsoleteFraction(onDisk), droppedFraction(named, onDisk));
             if (fraction >= MIN_DEAD_FRACTION) {
-                deadBytes += fraction * StoreStatus.of(onDisk).diskBytes();
+                // The uncompressed size also reflects the time that scans spend on small entries.
+                deadBytes += fraction * StoreStatus.of(onDisk).loadedBytes();
                 wasteful.add(named.id());
             } else {
                 examined.add(named.store());

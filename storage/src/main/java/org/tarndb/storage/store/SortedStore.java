@@ -161,6 +161,15 @@ public final class SortedStore {
         return mapper == null && older.mapper == null ? changes : new MappedCursor.Diff(changes, older, this);
     }
 
+    /** Returns true if another version certainly has the same entry for a key, and otherwise false. Reads no run. */
+    public boolean sharesEntry(SortedStore other, byte[] key) {
+        Representation left = representation;
+        Representation right = other.representation;
+        return this == other
+                || (left.stack() == right.stack()
+                        && left.memtable().get(key) == right.memtable().get(key));
+    }
+
     /** Returns whether two versions of a store are at most one dump apart. */
     public boolean isNear(SortedStore other) {
         Representation left = representation;
