@@ -1,5 +1,6 @@
 package org.tarndb.cli.support;
 
+import java.lang.management.ManagementFactory;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
@@ -94,15 +95,24 @@ public final class Commands {
         return name.startsWith("~/") ? Path.of(System.getProperty("user.home"), name.substring(2)) : Path.of(name);
     }
 
-    /** Starts a child JVM that shares this JVM's class path, maximum heap size and standard error. */
-    public static Process startJvm(Class<?> mainClass, List<String> args) throws IOException {
+    /** Returns a mutable command line for a JVM with this JVM's class path and class data sharing archive. */
+    public static List<String> javaCommand() {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", // The child is short-lived, so favor startup time.
-                "-Xmx" + Runtime.getRuntime().maxMemory(),
                 "-cp",
-                System.getProperty("java.class.path"),
-                mainClass.getName()));
+                System.getProperty("java.class.path")));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.startsWith("-XX:SharedArchiveFile="))
+                .forEach(command::add);
+        return command;
+    }
+
+    /** Starts a child JVM that shares this JVM's class path, maximum heap size and standard error. */
+    public static Process startJvm(Class<?> mainClass, List<String> args) throws IOException {
+        List<String> command = javaCommand();
+        command.add("-XX:TieredStopAtLevel=1"); // The child is short-lived, so favor startup time.
+        command.add("-Xmx" + Runtime.getRuntime().maxMemory());
+        command.add(mainClass.getName());
         command.addAll(args);
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

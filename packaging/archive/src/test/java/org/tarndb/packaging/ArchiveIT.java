@@ -62,6 +62,7 @@ class ArchiveIT {
         ProcessBuilder builder = new ProcessBuilder(directory + "/tarn-" + VERSION + "/bin/tarn");
         builder.command().addAll(List.of(arguments));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("TARN_CLASS_CACHE", "off");
         builder.environment()
                 .put(
                         "TARN_JAVA_OPTS",

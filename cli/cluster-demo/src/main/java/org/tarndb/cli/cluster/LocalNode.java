@@ -1,5 +1,6 @@
 package org.tarndb.cli.cluster;
 
+import org.tarndb.cli.support.Commands;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
@@ -85,11 +86,8 @@ public final class LocalNode implements Endpoint {
 
     /** Starts the process, without waiting for it to accept connections. */
     public void start() throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+ExitOnOutOfMemoryError",
-                "-cp",
-                System.getProperty("java.class.path"));
+        ProcessBuilder builder = new ProcessBuilder(Commands.javaCommand());
+        builder.command().add("-XX:+ExitOnOutOfMemoryError");
         builder.command().addAll(jvmOptions);
         builder.command()
                 .addAll(List.of(

@@ -1,0 +1,91 @@
+package org.tarndb.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.AutoComplete;
+
+/** Tests the launchers' class data sharing. A small library stands in for Tarn, whose classes are not in jars yet. */
+class ClassCacheTest {
+    private static final Path SCRIPT = Path.of("launcher/class-cache.sh");
+    private static final String SHARED = "picocli.CommandLine source: shared objects file";
+
+    @TempDir
+    Path directory;
+
+    /** The launcher discards the errors of these statements. */
+    @Test
+    void trainingStatementsSucceed() throws Exception {
+        String statements = Files.readString(SCRIPT).replaceFirst("(?s).* shell -c \"(.*?)\".*", "$1");
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement statement = connection.createStatement()) {
+            for (String sql : statements.split(";", -1)) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void sharesClassesFromSecondRunUntilJarChanges() throws Exception {
+        Path jar = Files.copy(
+                Path.of(AutoComplete.class.getProtectionDomain().getCodeSource().getLocation().toURI()),
+                directory.resolve("a library.jar"));
+        assertFalse(run(jar, "off").contains(SHARED));
+        assertFalse(Files.exists(directory.resolve("class cache")));
+
+        assertFalse(run(jar, "on").contains(SHARED));
+        awaitArchives(1);
+        assertTrue(run(jar, "on").contains(SHARED));
+
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+        assertFalse(run(jar, "on").contains(SHARED));
+        awaitArchives(2);
+        assertTrue(run(jar, "on").contains(SHARED));
+    }
+
+    /** Runs a program that fails for lack of arguments, and returns the classes that it loaded. */
+    private String run(Path jar, String setting) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(
+                "sh",
+                "-euc",
+                ". " + SCRIPT + "; exec_with_class_cache \"$@\"",
+                "sh",
+                directory.resolve("class cache").toString(),
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                jar.toString(),
+                "complete",
+                AutoComplete.class.getName());
+        builder.environment().put("TARN_CLASS_CACHE", setting);
+        builder.environment().put("TARN_JAVA_OPTS", "-Xlog:class+load -Dpicocli.autocomplete.systemExitOnError");
+        Process process = builder.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(1, process.waitFor(), output);
+        return output;
+    }
+
+    /** Waits until the background process has written the archives and deleted its temporary files. */
+    private void awaitArchives(int count) throws InterruptedException {
+        while (files().filter("classes.jsa"::equals).count() < count
+                || files().anyMatch(name -> Character.isDigit(name.charAt(0)))) {
+            Thread.sleep(100);
+        }
+    }
+
+    private Stream<String> files() {
+        return Stream.of(directory.resolve("class cache").toFile().listFiles()).flatMap(cache -> Stream.of(cache.list()));
+    }
+}
