@@ -1,11 +1,11 @@
 package org.tarndb.storage.catalog;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -88,7 +88,7 @@ public final class RowConversion {
             ColumnDef column = ordinal == NO_COLUMN ? null : after.columns().get(ordinal);
             String label = column == null ? "" : after.name() + "." + column.name();
             return (row, argument) -> {
-                @Nullable Object[] values = before.layout().decodeInline(row);
+                @Nullable Object[] values = before.layout().valuesToCopy(row, after.layout());
                 if (column != null) {
                     values[ordinal] = Casts.assign(
                             value == null ? before.layout().get(row, ordinal) : value.apply(argument),

@@ -1,9 +1,11 @@
 package org.tarndb.storage.codec;
 
-import java.util.ArrayList;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -52,6 +54,10 @@ final class RowFormat implements RowReader {
     static final int FILL_HEADER_BYTES = Short.BYTES + Long.BYTES + Integer.BYTES;
 
     private static final byte[] EMPTY = new byte[0];
+
+    /** The bytes of a variable-width value, which {@link #encode} takes over without decoding them. */
+    @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
+    private record Encoded(byte[] bytes) {}
 
     private final SqlType[] types;
     /** The byte offset of each fixed-width column, or {@code ~i} for the i-th variable-width column. */
@@ -165,6 +171,17 @@ final class RowFormat implements RowReader {
                 : variableEnd(row, column) - variableStart(row, column);
     }
 
+    /** Returns a value that only {@link #encode} can use, for a column of the specified type. */
+    @Nullable
+    Object getToCopy(byte[] row, int column, SqlType target) {
+        if (isReference(row, column)) {
+            return largeValue(row, column);
+        }
+        return positions[column] >= 0 || isNull(row, column) || !types[column].equals(target)
+                ? get(row, column)
+                : new Encoded(Arrays.copyOfRange(row, variableStart(row, column), variableEnd(row, column)));
+    }
+
     /** Returns the start offset of a variable-width column. */
     int variableStart(byte[] row, int column) {
         int variableIndex = ~positions[column];
@@ -242,6 +259,37 @@ final class RowFormat implements RowReader {
         return variablePart(row) + (variableColumns == 0 ? 0 : end(row, variableColumns - 1));
     }
 
+    /** Returns a copy of a row in which some columns are NULL, or the row itself if they already are. */
+    byte[] withNulls(byte[] row, int[] columns) {
+        byte[] result = row;
+        for (int column : columns) {
+            if (!isNull(row, column)) {
+                result = positions[column] < 0 ? withoutValue(result, column) : result.clone();
+                result[NULLS_OFFSET + (column >> 3)] |= (byte) (1 << (column & 7));
+                if (positions[column] >= 0) {
+                    Arrays.fill(result, positions[column], positions[column] + widths[column], (byte) 0);
+                }
+            }
+        }
+        return result;
+    }
+
+    private byte[] withoutValue(byte[] row, int column) {
+        int start = variableStart(row, column);
+        int length = variableEnd(row, column) - start;
+        byte[] result = Arrays.copyOf(row, row.length - length);
+        System.arraycopy(row, start + length, result, start, result.length - start);
+        int width = row[WIDTH_OFFSET] & WIDTH_MASK;
+        for (int i = ~positions[column]; i < variableColumns; i++) {
+            int offset = fixedEnd + width * i;
+            putEnd(result, offset, width, end(row, i) - length);
+            if (width == Integer.BYTES && i != ~positions[column]) {
+                result[offset] |= (byte) (row[offset] & IS_REFERENCE);
+            }
+        }
+        return result;
+    }
+
     /** Encodes a row. See {@link RowLayout#encode}. */
     byte[] encode(int schemaId, @Nullable Object[] values) {
         byte[][] variable = new byte[variableColumns][];
@@ -254,6 +302,8 @@ final class RowFormat implements RowReader {
                 if (value instanceof LargeValue large) {
                     bytes = large.reference;
                     largeBytes += large.sizeBytes();
+                } else if (value instanceof Encoded copied) {
+                    bytes = copied.bytes;
                 } else {
                     bytes = value == null ? EMPTY : types[i].encode(value);
                 }
@@ -302,14 +352,17 @@ final class RowFormat implements RowReader {
         for (int i = 0; i < variable.length; i++) {
             System.arraycopy(variable[i], 0, row, start + end, variable[i].length);
             end += variable[i].length;
-            int offset = fixedEnd + width * i;
-            if (width == 1) {
-                row[offset] = (byte) end;
-            } else if (width == 2) {
-                SHORT.set(row, offset, (short) end);
-            } else {
-                INT.set(row, offset, end);
-            }
+            putEnd(row, fixedEnd + width * i, width, end);
+        }
+    }
+
+    private static void putEnd(byte[] row, int offset, int width, int end) {
+        if (width == 1) {
+            row[offset] = (byte) end;
+        } else if (width == 2) {
+            SHORT.set(row, offset, (short) end);
+        } else {
+            INT.set(row, offset, end);
         }
     }
 
