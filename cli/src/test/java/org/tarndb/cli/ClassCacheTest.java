@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.jar.JarOutputStream;
+import java.util.jar.JarEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,15 +18,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.AutoComplete;
 
-/** Tests the launchers' class data sharing. A small library stands in for Tarn, whose classes are not in jars yet. */
+/** Tests the launchers' class data sharing. A small program stands in for Tarn, whose classes are not in jars yet. */
 class ClassCacheTest {
     private static final Path SCRIPT = Path.of("launcher/class-cache.sh");
-    private static final String SHARED = "picocli.CommandLine source: shared objects file";
+    private static final String SHARED = "$Program source: shared objects file";
 
     @TempDir
     Path directory;
+
+    static final class Program {
+        public static void main(String[] args) {
+            Runtime.getRuntime().exit(3);
+        }
+    }
 
     /** The launcher discards the errors of these statements. */
     @Test
@@ -41,9 +48,12 @@ class ClassCacheTest {
     @Test
     @Tag("slow")
     void sharesClassesFromSecondRunUntilJarChanges() throws Exception {
-        Path jar = Files.copy(
-                Path.of(AutoComplete.class.getProtectionDomain().getCodeSource().getLocation().toURI()),
-                directory.resolve("a library.jar"));
+        Path jar = directory.resolve("program.jar");
+        String entry = Program.class.getName().replace('.', '/') + ".class";
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new JarEntry(entry));
+            Files.copy(Path.of("target/test-classes", entry), out);
+        }
         assertFalse(run(jar, "off").contains(SHARED));
         assertFalse(Files.exists(directory.resolve("class cache")));
 
@@ -57,7 +67,7 @@ class ClassCacheTest {
         assertTrue(run(jar, "on").contains(SHARED));
     }
 
-    /** Runs a program that fails for lack of arguments, and returns the classes that it loaded. */
+    /** Runs the program, checks its exit code, and returns the classes that it loaded. */
     private String run(Path jar, String setting) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(
                 "sh",
@@ -67,13 +77,13 @@ class ClassCacheTest {
                 directory.resolve("class cache").toString(),
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 jar.toString(),
-                "complete",
-                AutoComplete.class.getName());
+                "program",
+                Program.class.getName());
         builder.environment().put("TARN_CLASS_CACHE", setting);
-        builder.environment().put("TARN_JAVA_OPTS", "-Xlog:class+load -Dpicocli.autocomplete.systemExitOnError");
+        builder.environment().put("TARN_JAVA_OPTS", "-Xlog:class+load");
         Process process = builder.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(1, process.waitFor(), output);
+        assertEquals(3, process.waitFor(), output);
         return output;
     }
 

@@ -23,7 +23,6 @@ import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
 import org.tarndb.parser.grammar.QueryParentheses;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
-import org.tarndb.parser.grammar.Tokenizer;
 
 /** A parser that turns SQL text into a syntax tree. Thread-safe. */
 public final class SqlParser {
@@ -43,6 +42,11 @@ public final class SqlParser {
 
     /** Parses one statement, calling {@code poll} regularly. An exception from it stops the parser and propagates. */
     public ParsedSql parse(String sql, Runnable poll) {
+        return parse(new SqlTokens(sql), poll);
+    }
+
+    /** Parses one statement like {@link #parse(String, Runnable)}, consuming its tokens. */
+    public ParsedSql parse(SqlTokens sql, Runnable poll) {
         return parse(sql, TarnParser.RULE_singleStatement, poll, (source, parser) -> {
             TarnParser.SingleStatementContext tree = parser.singleStatement();
             return AstBuilder.statement(source, tree.statement());
@@ -55,7 +59,7 @@ public final class SqlParser {
      * @throws ParseException if the text is not exactly one valid expression
      */
     public Expression parseExpression(String sql) {
-        return parse(sql, TarnParser.RULE_singleExpression, () -> {}, (source, parser) -> {
+        return parse(new SqlTokens(sql), TarnParser.RULE_singleExpression, () -> {}, (source, parser) -> {
             TarnParser.SingleExpressionContext tree = parser.singleExpression();
             return AstBuilder.expression(source, tree.expression());
         });
@@ -65,8 +69,8 @@ public final class SqlParser {
         T parse(SourceText source, TarnParser parser);
     }
 
-    private static <T> T parse(String sql, int startRule, Runnable poll, Production<T> production) {
-        SourceText source = new SourceText(sql);
+    private static <T> T parse(SqlTokens sql, int startRule, Runnable poll, Production<T> production) {
+        SourceText source = new SourceText(sql.text());
         List<Token> visible = visibleTokens(sql, source);
         SyntaxErrors errors = new SyntaxErrors(source, visible);
         errors.checkTokens();
@@ -100,12 +104,11 @@ public final class SqlParser {
     }
 
     /** Returns the tokens without comments and whitespace. Any keyword after a dot is an identifier. */
-    private static List<Token> visibleTokens(String sql, SourceText source) {
-        TarnLexer lexer = Tokenizer.lexer(sql);
+    private static List<Token> visibleTokens(SqlTokens sql, SourceText source) {
         List<Token> tokens = new ArrayList<>();
         int previous = Token.INVALID_TYPE;
         while (previous != Token.EOF) {
-            Token token = lexer.nextToken();
+            Token token = sql.consume();
             if (token.getChannel() != Token.DEFAULT_CHANNEL) {
                 continue;
             }

@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.grammar.TarnLexer;
-import org.tarndb.parser.grammar.Tokenizer;
 
 /**
  * A statement in which parameters replace the literal operands of comparisons and arithmetic. Finding it needs only the
@@ -24,8 +23,8 @@ public record StatementShape(String text, List<Object> values) {
             Set.of(TarnLexer.SELECT, TarnLexer.WITH, TarnLexer.UPDATE, TarnLexer.DELETE);
 
     /** Returns the shape of a query, UPDATE or DELETE, or null if it has parameters or no replaceable literal. */
-    public static @Nullable StatementShape of(String sql) {
-        return sql.length() > MAX_LENGTH ? null : new Scanner().scan(Tokenizer.lexer(sql));
+    public static @Nullable StatementShape of(SqlTokens sql) {
+        return sql.text().length() > MAX_LENGTH ? null : new Scanner().scan(sql);
     }
 
     private static final class Scanner {
@@ -39,8 +38,8 @@ public record StatementShape(String text, List<Object> values) {
         private boolean inList;
 
         @Nullable
-        StatementShape scan(TarnLexer lexer) {
-            for (Token token = lexer.nextToken(); token.getType() != Token.EOF; token = lexer.nextToken()) {
+        StatementShape scan(SqlTokens tokens) {
+            for (Token token = tokens.inspect(); token.getType() != Token.EOF; token = tokens.inspect()) {
                 if (token.getChannel() != Token.DEFAULT_CHANNEL) {
                     text.append(token.getText());
                 } else if (preventsSharing(token.getType())) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.algebra;
 
+import java.util.stream.IntStream;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ public final class TypeMapping {
     private static final Cache<Object, RelDataType> OPAQUE =
             Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
+    /** The factory hashes and compares the names of every row type, which is fast if they are the same objects. */
+    private static final List<String> FIELD_NAMES = IntStream.range(0, 256).mapToObj(i -> "$" + i).toList();
+
     private TypeMapping() {}
 
     public static RelDataType toCalcite(SqlType type) {
@@ -70,10 +74,18 @@ public final class TypeMapping {
         return structType(RexUtil.types(nodes));
     }
 
+    /** Returns the row type with the fields of two others. */
+    public static RelDataType concat(RelDataType left, RelDataType right) {
+        List<RelDataType> types = new ArrayList<>(left.getFieldCount() + right.getFieldCount());
+        left.getFieldList().forEach(field -> types.add(field.getType()));
+        right.getFieldList().forEach(field -> types.add(field.getType()));
+        return structType(types);
+    }
+
     private static RelDataType structType(List<RelDataType> types) {
         List<String> names = new ArrayList<>(types.size());
         for (int i = 0; i < types.size(); i++) {
-            names.add("$" + i);
+            names.add(i < FIELD_NAMES.size() ? FIELD_NAMES.get(i) : "$" + i);
         }
         return FACTORY.createStructType(types, names);
     }

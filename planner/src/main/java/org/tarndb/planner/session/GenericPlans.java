@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.parser.SqlTokens;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.ZoneOffset;
@@ -47,9 +48,10 @@ final class GenericPlans {
 
     /** Prepares a statement whose text is not in the plan cache. */
     DefaultPreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
-        StatementShape shape = StatementShape.of(sql);
+        SqlTokens tokens = new SqlTokens(sql);
+        StatementShape shape = StatementShape.of(tokens);
         if (shape == null) {
-            return session.preparer().prepareCustom(sql, cancellation);
+            return session.preparer().prepareCustom(tokens, cancellation);
         }
         Key key = new Key(
                 session.searchPath(),
@@ -61,7 +63,7 @@ final class GenericPlans {
             session.engine().countPlanHit();
             return instance;
         }
-        DefaultPreparedSql custom = session.preparer().prepareCustom(sql, cancellation);
+        DefaultPreparedSql custom = session.preparer().prepareCustom(tokens, cancellation);
         candidates.put(key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape.values(), cancellation));
         return custom;
     }

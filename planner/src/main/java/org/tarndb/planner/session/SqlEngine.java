@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.parser.SqlTokens;
 import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.Collection;
@@ -197,11 +198,14 @@ public final class SqlEngine implements AutoCloseable {
     /** Returns the cache entry for a statement, parsing it on a miss. */
     ParsedStatement parse(String sql, SearchPath searchPath, Cancellation cancellation) {
         ParsedStatement cached = cache.get(searchPath, sql, List.of());
-        if (cached != null) {
-            return cached;
-        }
+        return cached != null ? cached : parse(new SqlTokens(sql), searchPath, cancellation);
+    }
+
+    /** Parses a statement that is not in the cache, and returns its new entry. */
+    ParsedStatement parse(SqlTokens tokens, SearchPath searchPath, Cancellation cancellation) {
+        String sql = tokens.text();
         try {
-            return cache.add(new ParsedStatement(sql, searchPath, parser.parse(sql, cancellation::throwIfCancelled)));
+            return cache.add(new ParsedStatement(sql, searchPath, parser.parse(tokens, cancellation::throwIfCancelled)));
         } catch (ParseException e) {
             throw ErrorRedaction.withoutPassword(StatementErrors.from(e), sql);
         }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.parser.SqlTokens;
 import org.tarndb.planner.prepare.PlanVariants;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ final class StatementPreparer {
     }
 
     /** Prepares a statement with a plan for its own literals. */
-    DefaultPreparedSql prepareCustom(String sql, Cancellation cancellation) {
+    DefaultPreparedSql prepareCustom(SqlTokens sql, Cancellation cancellation) {
         return prepare(engine.parse(sql, session.searchPath(), cancellation), cancellation);
     }
 

@@ -289,7 +289,11 @@ public final class JoinOrder {
             for (int part = (set - 1) & set; part > 0; part = (part - 1) & set) {
                 Tree left = best[part];
                 Tree right = best[set & ~part];
-                Tree joined = (part & lowest) == 0 || left == null || right == null ? null : join(left, right);
+                // A join costs at least as much as its inputs.
+                if ((part & lowest) == 0 || left == null || right == null || (result != null && left.cost + right.cost > result.cost)) {
+                    continue;
+                }
+                Tree joined = join(left, right);
                 // On a tie, dependent inputs keep their written order.
                 if (joined != null
                         && (result == null

@@ -1,5 +1,8 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.sql.SqlKind;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -62,7 +65,7 @@ public final class LogicalRules {
             toRule(FilterCorrelateRule.Config.DEFAULT),
             toRule(ProjectMergeRule.Config.DEFAULT),
             toRule(ProjectRemoveRule.Config.DEFAULT),
-            toRule(JoinPushExpressionsRule.Config.DEFAULT));
+            toRule(JoinPushExpressionsRule.Config.DEFAULT.withOperandSupplier(operand -> operand.operand(Join.class).predicate(LogicalRules::hasExpressions).anyInputs())));
 
     private final Cancellation cancellation;
     /** The result for each visited node. A node to which no rule applies is its own result. */
@@ -74,6 +77,13 @@ public final class LogicalRules {
 
     private static RelOptRule toRule(RelRule.Config rule) {
         return rule.withRelBuilderFactory(Rels.FACTORY).toRule();
+    }
+
+    /** Returns whether a join does more than compare columns. Calcite's rule would copy any join to find that out. */
+    private static boolean hasExpressions(Join join) {
+        return !RelOptUtil.conjunctions(join.getCondition()).stream()
+                .allMatch(conjunct -> conjunct.isA(SqlKind.EQUALS)
+                        && ((RexCall) conjunct).getOperands().stream().allMatch(RexInputRef.class::isInstance));
     }
 
     /** Applies the rules from the root downward until none changes the tree. Skips the results of earlier calls. */

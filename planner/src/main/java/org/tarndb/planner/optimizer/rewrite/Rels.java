@@ -1,5 +1,8 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.plan.RelTraitSet;
+import org.apache.calcite.rel.core.Join;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +25,6 @@ import org.apache.calcite.rel.core.RelFactories;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
@@ -148,7 +150,7 @@ public final class Rels {
     }
 
     public static RelNode join(RelNode left, RelNode right, RexNode condition, JoinRelType type) {
-        return LogicalJoin.create(left, right, List.of(), condition, Set.of(), type);
+        return new JoinRel(left, right, condition, type);
     }
 
     /**
@@ -251,7 +253,7 @@ public final class Rels {
         if (rel instanceof LogicalProject project) {
             return !project.getProjects().stream().allMatch(RexUtil::isDeterministic);
         }
-        if (rel instanceof LogicalJoin join) {
+        if (rel instanceof Join join) {
             return !RexUtil.isDeterministic(join.getCondition());
         }
         return rel instanceof LogicalFilter filter && !RexUtil.isDeterministic(filter.getCondition());
@@ -313,5 +315,33 @@ public final class Rels {
         return rel instanceof LogicalAggregate aggregate
                 ? aggregate.getGroupSet().isEmpty()
                 : rel instanceof LogicalProject project && hasOneRow(project.getInput());
+    }
+
+    /** A join whose row type is cheap to derive. Calcite's own derivation searches for a unique name for each field. */
+    private static final class JoinRel extends Join {
+        JoinRel(RelNode left, RelNode right, RexNode condition, JoinRelType type) {
+            super(left.getCluster(), left.getCluster().traitSet(), List.of(), left, right, condition, Set.of(), type);
+        }
+
+        @Override
+        public Join copy(
+                RelTraitSet traits, RexNode condition, RelNode left, RelNode right, JoinRelType type, boolean done) {
+            return new JoinRel(left, right, condition, type);
+        }
+
+        @Override
+        protected RelDataType deriveRowType() {
+            return joinType.projectsRight() ? TypeMapping.concat(left.getRowType(), right.getRowType()) : left.getRowType();
+        }
+
+        @Override
+        public boolean deepEquals(@Nullable Object other) {
+            return deepEquals0(other);
+        }
+
+        @Override
+        public int deepHashCode() {
+            return deepHashCode0();
+        }
     }
 }
