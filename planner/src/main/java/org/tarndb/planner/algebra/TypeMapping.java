@@ -1,11 +1,11 @@
 package org.tarndb.planner.algebra;
 
-import java.util.stream.IntStream;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rel.type.RelDataTypeImpl;
@@ -38,7 +38,8 @@ public final class TypeMapping {
             Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
     /** The factory hashes and compares the names of every row type, which is fast if they are the same objects. */
-    private static final List<String> FIELD_NAMES = IntStream.range(0, 256).mapToObj(i -> "$" + i).toList();
+    private static final List<String> FIELD_NAMES =
+            IntStream.range(0, 256).mapToObj(i -> "$" + i).toList();
 
     private TypeMapping() {}
 

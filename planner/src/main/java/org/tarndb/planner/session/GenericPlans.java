@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.parser.SqlTokens;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.ZoneOffset;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.StatementShape;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.Plan;
@@ -34,6 +34,7 @@ final class GenericPlans {
     private static final int REQUIRED_MATCHES = 2;
     /** The number of statements to skip before a rejected generic plan is considered again. */
     private static final int RETRY_INTERVAL = 100;
+
     private record Key(SearchPath path, String text, List<@Nullable SqlType> types) {}
 
     /** @param matches the number of custom plans that matched, or the negated number of statements to skip */
@@ -64,7 +65,8 @@ final class GenericPlans {
             return instance;
         }
         DefaultPreparedSql custom = session.preparer().prepareCustom(tokens, cancellation);
-        candidates.put(key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape.values(), cancellation));
+        candidates.put(
+                key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape.values(), cancellation));
         return custom;
     }
 
@@ -129,7 +131,8 @@ final class GenericPlans {
         if (candidate.matches() < 0) {
             return skipping(-candidate.matches() - 1);
         }
-        if (!custom.planned().asOfNodes().isEmpty() || !custom.planned().snapshotSources().isEmpty()) {
+        if (!custom.planned().asOfNodes().isEmpty()
+                || !custom.planned().snapshotSources().isEmpty()) {
             return skipping(RETRY_INTERVAL);
         }
         SqlEngine engine = custom.session().engine();

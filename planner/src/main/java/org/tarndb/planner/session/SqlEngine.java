@@ -1,8 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.parser.SqlTokens;
-import org.tarndb.planner.prepare.PlanVariants;
-import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
@@ -21,8 +19,10 @@ import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
+import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.security.ErrorRedaction;
@@ -205,7 +205,8 @@ public final class SqlEngine implements AutoCloseable {
     ParsedStatement parse(SqlTokens tokens, SearchPath searchPath, Cancellation cancellation) {
         String sql = tokens.text();
         try {
-            return cache.add(new ParsedStatement(sql, searchPath, parser.parse(tokens, cancellation::throwIfCancelled)));
+            return cache.add(
+                    new ParsedStatement(sql, searchPath, parser.parse(tokens, cancellation::throwIfCancelled)));
         } catch (ParseException e) {
             throw ErrorRedaction.withoutPassword(StatementErrors.from(e), sql);
         }

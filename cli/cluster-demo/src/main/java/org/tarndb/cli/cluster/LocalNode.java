@@ -1,6 +1,5 @@
 package org.tarndb.cli.cluster;
 
-import org.tarndb.cli.support.Commands;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.TarnCommand;
+import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.TemporaryDirectory;
 
 /** A {@code tarn server} process of a {@link LocalCluster}. Any thread may connect; one thread does everything else. */

@@ -290,7 +290,10 @@ public final class JoinOrder {
                 Tree left = best[part];
                 Tree right = best[set & ~part];
                 // A join costs at least as much as its inputs.
-                if ((part & lowest) == 0 || left == null || right == null || (result != null && left.cost + right.cost > result.cost)) {
+                if ((part & lowest) == 0
+                        || left == null
+                        || right == null
+                        || (result != null && left.cost + right.cost > result.cost)) {
                     continue;
                 }
                 Tree joined = join(left, right);

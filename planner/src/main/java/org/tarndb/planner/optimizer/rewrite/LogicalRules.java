@@ -1,8 +1,5 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.sql.SqlKind;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -28,8 +25,11 @@ import org.apache.calcite.rel.rules.FilterSortTransposeRule;
 import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rel.rules.ProjectRemoveRule;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.OperatorRel;
@@ -65,7 +65,9 @@ public final class LogicalRules {
             toRule(FilterCorrelateRule.Config.DEFAULT),
             toRule(ProjectMergeRule.Config.DEFAULT),
             toRule(ProjectRemoveRule.Config.DEFAULT),
-            toRule(JoinPushExpressionsRule.Config.DEFAULT.withOperandSupplier(operand -> operand.operand(Join.class).predicate(LogicalRules::hasExpressions).anyInputs())));
+            toRule(JoinPushExpressionsRule.Config.DEFAULT.withOperandSupplier(operand -> operand.operand(Join.class)
+                    .predicate(LogicalRules::hasExpressions)
+                    .anyInputs())));
 
     private final Cancellation cancellation;
     /** The result for each visited node. A node to which no rule applies is its own result. */

@@ -3,6 +3,8 @@ package org.tarndb.planner.optimizer.rewrite;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.TableScan;
+import org.tarndb.planner.algebra.CatalogTable;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -267,6 +269,15 @@ public final class Rels {
         return repeatable
                 && !(rel instanceof OperatorRel operator && !operator.isRepeatable())
                 && rel.getInputs().stream().allMatch(Rels::isRepeatable);
+    }
+
+    /** Returns whether a relation only filters and projects one table, without volatile expressions. */
+    public static boolean isSingleTable(RelNode rel) {
+        RelNode node = rel;
+        while ((node instanceof LogicalFilter || node instanceof LogicalProject) && !isVolatile(node)) {
+            node = node.getInput(0);
+        }
+        return node instanceof TableScan scan && scan.getTable().unwrap(CatalogTable.class) != null;
     }
 
     /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
