@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.jar.JarOutputStream;
-import java.util.jar.JarEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +12,8 @@ import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,6 +96,7 @@ class ClassCacheTest {
     }
 
     private Stream<String> files() {
-        return Stream.of(directory.resolve("class cache").toFile().listFiles()).flatMap(cache -> Stream.of(cache.list()));
+        return Stream.of(directory.resolve("class cache").toFile().listFiles())
+                .flatMap(cache -> Stream.of(cache.list()));
     }
 }
