@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.Catalog;
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -19,6 +21,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 public final class PrivilegeCollector {
     private final List<Requirement> requirements = new ArrayList<>(2);
     private final Set<NamedTable> targets = Collections.newSetFromMap(new IdentityHashMap<>(1));
+    private final List<Predicate<Catalog>> builtIns = new ArrayList<>(0);
     private @Nullable SchemaObject view;
 
     public void add(SchemaObject object, Privilege privilege) {
@@ -35,6 +38,11 @@ public final class PrivilegeCollector {
         if (!targets.contains(item)) {
             add(relation, Privilege.SELECT);
         }
+    }
+
+    /** Records the name of a system view or a type, as a test that it denotes the same built-in object in a catalog. */
+    public void addBuiltIn(Predicate<Catalog> resolves) {
+        builtIns.add(resolves);
     }
 
     /** Marks the FROM item through which a statement finds the rows to modify. */
@@ -54,6 +62,7 @@ public final class PrivilegeCollector {
     }
 
     public RequiredPrivileges result() {
-        return new RequiredPrivileges(List.copyOf(requirements));
+        return new RequiredPrivileges(
+List.copyOf(requirements), requirements.isEmpty() ? List.copyOf(builtIns) : List.of());
     }
 }
