@@ -1,5 +1,6 @@
 package org.tarndb.conformance;
 
+import java.util.Objects;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -25,6 +26,7 @@ import org.tarndb.conformance.Query.Value;
 final class IndexedQueryGenerator extends QueryGenerator {
     private static final Pattern CHOICE = Pattern.compile("(?<!ARRAY)\\[([^\\[\\]]*\\|[^\\[\\]]*)]");
     private static final Pattern PLACEHOLDER = Pattern.compile("<(\\w+)>");
+    private static final Pattern KEY_COLUMNS = Pattern.compile("\\((\\w+)\\b(?!\\()[ A-Z]*(?:, (\\w+))?");
     private static final List<Integer> SIZES = List.of(450, 180, 25);
     private static final int VIEWS = 6;
     private static final int KEYS = 150;
@@ -39,7 +41,8 @@ final class IndexedQueryGenerator extends QueryGenerator {
             "(k[| DESC| NULLS FIRST])",
             "(k[| DESC], <x>[| DESC| DESC NULLS LAST])",
             "(i[| DESC], [k|t|s|n][| DESC])",
-            "(b, i, [k|t])",
+            "(i[| NULLS FIRST], [k|t|s|n|f|d])",
+            "(b, [i, k|i, t|k|t DESC])",
             "(<x>[| DESC| NULLS FIRST| DESC NULLS LAST])",
             "(<x>)",
             "(t)",
@@ -156,6 +159,48 @@ final class IndexedQueryGenerator extends QueryGenerator {
             "SELECT <column>, y.id FROM <from> JOIN <table> y ON y.id = @.[k|i] WHERE 600 / y.id <c> <i> AND <filter>",
             "SELECT y.q FROM (SELECT 600 / @.k q, @.id FROM <from> WHERE @.k <> 0 AND <filter>) y ORDER BY 1<dir> <page>");
 
+    /** Conditions on the first two columns of an index, {@code <p>} and {@code <q>}, with constants for them. */
+    private static final List<String> KEY_SEARCHES = List.of(
+            "@.<p> [=|=|<c>] <pv>",
+            "@.<p> IN (<pv>, <pv>, <pv>)[|| AND @.<q> <c> <qv>]",
+            "@.<p> [= <pv>|IS NULL|IS NOT DISTINCT FROM <pv>] AND @.<q> [<c> <qv>|IN (<qv>, <qv>)|IS NULL|IS NOT NULL]",
+            "@.<q> [= <qv>|= <qv>|IN (<qv>, <qv>)|<c> <qv>|IS NULL]",
+            "@.<p> <c> <pv> AND @.<[p> <c> <pv>|q> <c> <qv>]",
+            "(@.<p>, @.<q>) <c> (<pv>, <qv>)",
+            "(@.<p>, @.<q>, @.id) <c> (<pv>, <qv>, <k>)",
+            "(@.<p>, @.<q>) IN ((<pv>, <qv>), (<pv>, <qv>))",
+            "(@.<p> [>|<] <pv> OR @.<p> = <same> AND @.<q> <c> <qv>)",
+            "(@.<p> = <pv> AND @.<q> <c> <qv> OR @.<p> [= <pv>|IS NULL][| AND @.<q> = <qv>])",
+            "(@.<p> = <pv> OR @.[id|k|u] [= <k>|IN (<k>, <k>)][| OR @.<p> IS NULL| OR @.k = <k> AND @.b])[|| AND <search>]",
+            "(@.id = <k> OR @.k IN (SELECT y.[id|k] FROM <table> y WHERE y.k = <k>))",
+            "[@.<p> = coalesce(<pv>, @.<p>)|NOT (@.<p> <c> <pv>)|CASE WHEN <divisor> > 1 THEN @.<p> = <pv> ELSE @.b END]");
+
+    private static final String KEY_ORDER = " ORDER BY [1, 2, 3|1 DESC, 2 DESC, 3 DESC|1<dir>, 2<dir>, 3<dir>]";
+
+    /** Queries that one index can answer, often in the order of its keys. */
+    private static final List<String> KEY_QUERIES = List.of(
+            "SELECT @.id, @.[<q>|s] FROM <indexed> @ WHERE <key>",
+            "SELECT @.<p>, @.<q>, @.[id|id|s] FROM <indexed> @[| WHERE <key>| WHERE <key>]" + KEY_ORDER + " <page>",
+            "SELECT @.<[p|q]>, @.id, @.s FROM <indexed> @[| WHERE <key>| WHERE <key>]" + KEY_ORDER + " <page>[||| FOR UPDATE]",
+            "SELECT @.<q>, @.id FROM <indexed> @ WHERE @.<p> IN (<pv>, <pv>, <pv>) ORDER BY [1, 2|1 DESC, 2 DESC] <page>",
+            "SELECT DISTINCT @.<p>[||, @.<q>] FROM <indexed> @[| WHERE <key>]",
+            "SELECT DISTINCT @.<p> FROM <indexed> @[| WHERE <key>] ORDER BY 1<dir>[| <page>]",
+            "SELECT DISTINCT ON (1) @.<p>, @.<q>, @.id, @.s FROM <indexed> @[| WHERE <key>]" + KEY_ORDER + "[| <page>]",
+            "SELECT @.<p>, [min(@.<q>)|max(@.<q>)|count(*), max(@.s)] FROM <indexed> @[| WHERE <key>] GROUP BY 1"
+                    + " ORDER BY 1<dir>[| <page>]",
+            "SELECT @.<p>, @.<q>, sum(@.k) FROM <indexed> @[| WHERE <key>] GROUP BY [1, 2|2, 1]" + KEY_ORDER + " <page>",
+            "SELECT [min|max](@.<[p|q]>)[|, max(@.<q>)|, min(@.id)] FROM <indexed> @[| WHERE <key>| WHERE <key>]",
+            "SELECT count([*|@.<p>|@.id|DISTINCT @.<p>]) FROM <indexed> @[| WHERE <key>]",
+            "SELECT @.<p> FROM <indexed> @[| WHERE <key>] ORDER BY 1<dir> FETCH FIRST 3 ROWS WITH TIES",
+            "SELECT @.<p>, @.<q>, [rank()|count(*)|sum(@.k)] OVER ([PARTITION BY @.<p> ORDER BY @.<q>|ORDER BY @.<p>]<dir>)"
+                    + " FROM <indexed> @[| WHERE <key>]" + KEY_ORDER + " <page>",
+            "SELECT * FROM (SELECT @.id, row_number() OVER (PARTITION BY @.<p> ORDER BY @.<q><dir>, @.id) r, @.<p> p"
+                    + " FROM <indexed> @) @ WHERE r [<=|=|<] <divisor>[| AND p <c> <pv>]",
+            "SELECT @.<p>, @.<q>, @.id FROM <indexed> @[| WHERE <key>] UNION [ALL|ALL|] SELECT @.<p>, @.<q>, @.id"
+                    + " FROM [<indexed>|<table>] @[| WHERE <key>]" + KEY_ORDER + " <page>",
+            "SELECT @.<p>, @.id, y.id FROM <indexed> @ [|LEFT ]JOIN <source> y ON y.[id = @.k|k = @.id][| WHERE <key>]"
+                    + KEY_ORDER + " <page>");
+
     private static final List<String> WRITES = List.of(
             "UPDATE <table> @ SET [k = k + 1|i = <divisor>|s = concat(s, '1')|t = t + INTERVAL '1 hour'|b = NOT b|k = NULL, d = d + 1]"
                     + " WHERE <where> AND @.id % 3 = 0 RETURNING id, k",
@@ -163,7 +208,11 @@ final class IndexedQueryGenerator extends QueryGenerator {
             "INSERT INTO <table> SELECT id + <offset>, i, n, s, b, d, k, NULL, t, f FROM <table> @ WHERE <where>"
                     + " AND id < 1000 ORDER BY id LIMIT 10 RETURNING id");
 
+    private record Index(String table, String first, String second) {}
+
     private final LocalDateTime start;
+    private final List<Index> indexes = new ArrayList<>();
+    private Index target = new Index("t0", "id", "k");
     private final List<String> scope = new ArrayList<>();
     private int depth;
     private int viewCount;
@@ -188,6 +237,7 @@ final class IndexedQueryGenerator extends QueryGenerator {
                                     + " t [TIMESTAMP|TIMESTAMP|TIMESTAMPTZ], f [FLOAT8|REAL]"
                                     + "[, PRIMARY KEY (id)|, PRIMARY KEY (id)|, PRIMARY KEY (id)|, UNIQUE (id)|, PRIMARY KEY (i, id)|])"));
             boolean keyed = statements.get(statements.size() - 1).contains("(i, id)");
+            indexes.add(keyed ? new Index(table, "i", "id") : new Index(table, "id", "k"));
             statements.add("INSERT INTO " + table + " SELECT g, "
                     + String.join(
                             ", ",
@@ -202,9 +252,13 @@ final class IndexedQueryGenerator extends QueryGenerator {
                             orNull("CASE WHEN g % 101 = 0 THEN 'NaN' ELSE " + scatter(10 * KEYS) + " / 10::float8 END"))
                     + " FROM generate_series(1, " + SIZES.get(number) + ") g");
             for (int index = 2 + random.nextInt(6); index > 0; index--) {
-                String definition = constant(index == 1 ? INDEXES.get(random.nextInt(2)) : pick(INDEXES));
-                statements.add("CREATE INDEX " + table + "_" + index + " ON " + table + " "
-                        + definition.replaceAll("\\(k( DESC)?, k\\b", "(k$1, t"));
+                String definition = constant(index == 1 ? INDEXES.get(random.nextInt(2)) : pick(INDEXES))
+                        .replaceAll("\\(k( DESC)?, k\\b", "(k$1, t");
+                statements.add("CREATE INDEX " + table + "_" + index + " ON " + table + " " + definition);
+                Matcher key = KEY_COLUMNS.matcher(definition);
+                if (key.lookingAt() && number < 2) {
+                    indexes.add(new Index(table, key.group(1), Objects.requireNonNullElse(key.group(2), "id")));
+                }
             }
         }
         for (; viewCount < VIEWS; viewCount++) {
@@ -226,7 +280,8 @@ final class IndexedQueryGenerator extends QueryGenerator {
 
     @Override
     Query query() {
-        String template = pick(QUERIES);
+        target = pick(indexes);
+        String template = pick(random.nextBoolean() ? QUERIES : KEY_QUERIES);
         return statement(template, template.matches(".* ORDER BY \\[?1.*"));
     }
 
@@ -311,6 +366,12 @@ final class IndexedQueryGenerator extends QueryGenerator {
     private String placeholder(String name, String column, String alias, String outer) {
         return switch (name) {
             case "x" -> column;
+            case "indexed" -> target.table;
+            case "p" -> target.first;
+            case "q" -> target.second;
+            case "pv" -> constantFor(target.first, random.nextBoolean());
+            case "qv" -> constantFor(target.second, false);
+            case "key" -> fill(pick(KEY_SEARCHES), alias, outer);
             case "c" -> pick("=", "<", "<=", ">", ">=", "<", ">", "<>");
             case "dir" -> pick("", "", "", " DESC", " DESC", " NULLS FIRST", " DESC NULLS LAST");
             case "any" -> pick(scope);
@@ -374,6 +435,9 @@ final class IndexedQueryGenerator extends QueryGenerator {
     }
 
     private Value value(String column, int position, int type) {
+        if (column.equals("b")) {
+            return new Value(String.valueOf(position % 2 == 0), position % 2 == 0);
+        }
         if (column.equals("s")) {
             return text(pick("a", "B", "", "a_") + position % 24);
         }
