@@ -99,6 +99,15 @@ CREATE INDEX ON item (at);
 /* 3 */ SELECT kind, min(number) FROM item WHERE kind >= <<1>> GROUP BY kind;
 /* 4 */ SELECT DISTINCT ON (status) note FROM orders ORDER BY status DESC, created DESC, id DESC;
 /* 210 */ SELECT note FROM orders WHERE status = <<'done'>> ORDER BY created, id LIMIT <<10>> OFFSET <<200>>;
+/* 64 */ SELECT created FROM orders UNION SELECT at FROM item ORDER BY 1 DESC LIMIT 5;
+/* 32 */ SELECT count(*) FROM (SELECT note FROM orders ORDER BY due FETCH FIRST 4 ROWS WITH TIES) s;
+/* 32 */ SELECT * FROM (SELECT DISTINCT ON (due) due, id FROM orders ORDER BY due, id) s ORDER BY due LIMIT 3;
+/* 64 */ SELECT id, rank() OVER w, lead(note) OVER w, sum(total) OVER w FROM orders WINDOW w AS (ORDER BY id DESC)
+    ORDER BY id DESC LIMIT <<20>>;
+/* 160 */ SELECT id, dense_rank() OVER w, count(*) OVER w FROM orders WINDOW w AS (ORDER BY due) ORDER BY due, id LIMIT 9;
+/* 200 */ SELECT id, n FROM (SELECT id, customer, count(*) OVER w AS n, row_number() OVER w AS place FROM orders
+    WINDOW w AS (PARTITION BY customer ORDER BY total, id ROWS BETWEEN 1 PRECEDING AND 2 FOLLOWING)) s
+    WHERE place <= 2 ORDER BY customer DESC, id LIMIT 6;
 /* 4 */ SELECT min(id), max(id), min(created), max(shipped) FROM orders;
 /* 2 */ SELECT min(created), max(created) FROM orders WHERE status IN (<<'void'>>, <<'done'>>);
 /* 1 */ SELECT max(id) FROM orders WHERE paid = <<true|false>>;
@@ -113,6 +122,11 @@ CREATE INDEX ON item (at);
 /* 25 */ SELECT note FROM orders WHERE id = 600 OR 10 / (id - 600) = 0 AND customer = 0;
 /* 20 */ SELECT note FROM orders WHERE shipped IS NULL OR shipped > <<'2024-03-12 03:55Z'>>;
 /* 80 */ SELECT note FROM orders WHERE status = <<'open'>> OR customer = <<7>> ORDER BY created DESC, id DESC LIMIT 5;
+/* 15 */ SELECT note FROM orders o WHERE id = <<607>> OR customer IN (SELECT rank FROM item WHERE kind = 1 AND number = <<7>>);
+/* 15 */ DELETE FROM orders WHERE id IN (SELECT number FROM item WHERE kind = 1 AND number < <<9>>) OR phone = <<'54'|'55'>>;
+/* 25 */ SELECT note FROM orders o WHERE customer = <<7>>
+    OR EXISTS (SELECT FROM item WHERE number = o.id AND kind = 1 AND number < 20) FOR UPDATE;
+/* 12 */ SELECT note FROM orders o WHERE <<'x'>> IS NULL OR id IN (SELECT number FROM item WHERE kind = 1 AND number < 9);
 /* 2 */ SELECT rank FROM item WHERE kind = <<1>> AND number = <<4>> OR kind = <<2>> AND number = <<5>>;
 /* 2 */ SELECT rank FROM item WHERE (kind, number) IN ((<<1>>, <<4>>), (<<2>>, <<5|NULL>>));
 /* 1 */ SELECT rank FROM item WHERE number = <<77>>;

@@ -1,5 +1,10 @@
 package org.tarndb.planner.optimizer;
 
+import org.apache.calcite.util.ImmutableBitSet;
+import org.apache.calcite.rel.logical.LogicalUnion;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.planner.exec.sort.TopN;
+import org.tarndb.planner.exec.window.Window;
 import org.tarndb.planner.exec.setop.DistinctOn;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -117,24 +122,34 @@ public final class PhysicalPlanner {
     }
 
     private Candidate operator(OperatorRel rel, RequiredProperties required) {
-        RequiredProperties inputProperties =
-                rel.isStreaming() && !required.hasOrder() ? required : RequiredProperties.NONE;
+        // Locking a row may replace it with a version that is out of order.
+        boolean passesOn = rel.isStreaming() && (!required.hasOrder() || rel.isRepeatable());
+        RequiredProperties inputProperties = passesOn ? required : RequiredProperties.NONE;
         List<Plan> inputs = new ArrayList<>();
         double cost = 0;
+        boolean ordered = !required.hasOrder();
         for (RelNode input : rel.getInputs()) {
             Candidate candidate = plan(input, inputProperties);
             inputs.add(candidate.plan());
             cost += candidate.cost();
+            ordered |= passesOn && candidate.ordered();
         }
         Plan plan = rel.implement(inputs);
+        Candidate plain = new Candidate(plan, cost, ordered);
+        plain = new Candidate(plan, cost + plain.rowsRead(inputProperties.rows()), ordered);
+        Candidate other = null;
         if (plan instanceof DistinctOn distinct) {
-            Plan sorted = plan(rel.getInput(0), new RequiredProperties(List.of(), 1)).plan();
-            Candidate loose = scans.firstOfEachGroup(sorted, distinct.keys());
-            if (loose != null && loose.cost() < cost) {
-                return new Candidate(rel.implement(List.of(loose.plan())), loose.cost(), !required.hasOrder());
-            }
+            Candidate sorted = plan(rel.getInput(0), new RequiredProperties(required.order(), 1));
+            Candidate loose = scans.firstOfEachGroup(sorted.plan(), distinct.keys());
+            other = loose == null
+                    ? null
+                    : new Candidate(rel.implement(List.of(loose.plan())), loose.cost(), sorted.ordered());
+        } else if (plan instanceof Window window) {
+            other = sorts.firstWindowRows(rel.getInput(0), window, required);
+        } else if (plan instanceof TopN ties) {
+            other = sorts.firstTies(rel.getInput(0), ties, required);
         }
-        return new Candidate(plan, cost + Math.min(plan.estimatedRows(), inputProperties.rows()), !required.hasOrder());
+        return other == null ? plain : JoinPlanner.cheapest(List.of(plain, other), required);
     }
 
     private Candidate setOperation(SetOp setOp, RequiredProperties required) {
@@ -165,8 +180,14 @@ public final class PhysicalPlanner {
                 ? SetKind.UNION
                 : setOp instanceof Intersect ? SetKind.INTERSECT : SetKind.EXCEPT;
         double estimated = estimator.rows(setOp);
-        return new Candidate(
+        Candidate hashed = new Candidate(
                 new SetOperation(kind, setOp.all, inputs, estimated), cost + rows * Cost.HASH_INSERT, ordered);
+        if (kind != SetKind.UNION || ordered || required.rows() >= estimated) {
+            return hashed;
+        }
+        RelNode distinct = Rels.aggregate(
+                LogicalUnion.create(setOp.getInputs(), true), ImmutableBitSet.range(Rels.width(setOp)), List.of());
+        return JoinPlanner.cheapest(List.of(hashed, plan(distinct, required)), required);
     }
 
     /** Plans UNION ALL, merging the inputs if they are all VALUES lists. */

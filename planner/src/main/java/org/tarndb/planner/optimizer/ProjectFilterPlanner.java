@@ -159,7 +159,7 @@ final class ProjectFilterPlanner {
     }
 
     /** Returns the input columns if the plan is a projection of plain column references, otherwise null. */
-    static @Nullable List<Integer> projectedColumns(Plan plan) {
+    private static @Nullable List<Integer> projectedColumns(Plan plan) {
         if (!(plan instanceof org.tarndb.planner.exec.Project project)) {
             return null;
         }

@@ -1,5 +1,8 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.exec.Project;
 import java.util.function.Function;
 import org.tarndb.planner.exec.setop.UnionAll;
 import org.tarndb.storage.type.SqlType;
@@ -212,18 +215,22 @@ final class ScanPlanner {
 
     /**
      * Turns a plan into a loose index scan, which returns at least the first row of each group. Returns null unless
-     * the plan only selects columns from an unfiltered scan whose key includes the grouping columns.
+     * the plan only projects the rows of an unfiltered scan whose key includes the grouping columns.
      */
     @Nullable
     Candidate firstOfEachGroup(Plan plan, List<Integer> groupColumns) {
-        List<Integer> selected = ProjectFilterPlanner.projectedColumns(plan);
-        if (selected != null) {
-            Candidate input = firstOfEachGroup(
-                    plan.inputs().get(0),
-                    groupColumns.stream().map(selected::get).toList());
+        if (plan instanceof Project project) {
+            List<Expr> outputs =
+                    project.expressions().stream().map(CompiledExpr::source).toList();
+            List<Integer> columns = groupColumns.stream()
+                    .map(column -> outputs.get(column) instanceof ColumnRef source ? source.index() : -1)
+                    .toList();
+            Candidate input = columns.contains(-1) || outputs.stream().anyMatch(Exprs::isVolatile)
+                    ? null
+                    : firstOfEachGroup(project.input(), columns);
             return input == null
                     ? null
-                    : new Candidate(ProjectFilterPlanner.selectColumns(input.plan(), selected), input.cost(), true);
+                    : new Candidate(new Project(input.plan(), project.expressions()), input.cost(), true);
         }
         if (!(plan instanceof org.tarndb.planner.exec.scan.TableScan scan)
                 || scan.filter() != null

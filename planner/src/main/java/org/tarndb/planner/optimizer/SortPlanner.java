@@ -1,5 +1,8 @@
 package org.tarndb.planner.optimizer;
 
+import java.util.stream.Stream;
+import org.tarndb.planner.exec.window.Window;
+import org.jspecify.annotations.Nullable;
 import org.apache.calcite.rel.RelNode;
 import org.tarndb.planner.exec.sort.SortedMerge;
 import java.util.ArrayList;
@@ -40,7 +43,7 @@ final class SortPlanner {
         double fetch = sort.fetch == null ? Double.POSITIVE_INFINITY : planner.estimator().count(sort.fetch);
         boolean limited = sort.offset != null || sort.fetch != null;
         List<SortKey> order = keys.isEmpty() && !limited ? required.order() : keys;
-        double needed = Math.min(fetch, required.rows()) + offset;
+        double needed = Math.min(fetch, order.equals(required.order()) || isPrefix(required, keys) ? required.rows() : fetch) + offset;
         Sorted input = sorted(sort.getInput(), new RequiredProperties(order, needed), !keys.isEmpty());
         double rows = Math.min(Math.max(input.source.rows() - offset, 0), fetch);
         Expr offsetExpr = sort.offset == null ? null : Rexes.toExpr(sort.offset);
@@ -105,6 +108,42 @@ final class SortPlanner {
                         new org.tarndb.planner.exec.sort.Sort(input.source.plan(), required.order(), input.presorted),
                         input.source.cost() + Cost.sort(input.rows),
                         true);
+    }
+
+    /** Plans a window over a sorted input, if that lets a limit stop early. Otherwise returns null. */
+    @Nullable
+    Candidate firstWindowRows(RelNode input, Window window, RequiredProperties required) {
+        List<SortKey> keys = new ArrayList<>(required.order().stream()
+                .takeWhile(key -> window.partition().contains(key.column()))
+                .toList());
+        for (int column : window.partition()) {
+            if (keys.stream().noneMatch(key -> key.column() == column)) {
+                keys.add(new SortKey(column, false, false));
+            }
+        }
+        keys.addAll(window.order());
+        double all = window.estimatedRows();
+        double rows = required.rows()
+                + (window.isIncremental() ? 1 : all / planner.estimator().groups(input, window.partition()));
+        if (rows >= all || !isPrefix(required, keys)) {
+            return null;
+        }
+        Candidate sorted = inOrder(input, new RequiredProperties(keys, rows));
+        return new Candidate(
+                new Window(sorted.plan(), window.partition(), window.order(), window.calls(), true),
+                sorted.cost() + rows,
+                true);
+    }
+
+    /** Plans FETCH ... WITH TIES over an input that needs no sort. Returns null if there is none. */
+    @Nullable
+    Candidate firstTies(RelNode input, TopN ties, RequiredProperties required) {
+        double rows = Stream.of(ties.offset(), ties.fetch())
+                .mapToDouble(count -> count == null ? 0 : planner.estimator().count(Rexes.toRex(count.source())))
+                .sum();
+        Candidate sorted = planner.plan(input, new RequiredProperties(ties.keys(), rows + 1));
+        Plan plan = new TopN(sorted.plan(), ties.keys(), ties.keys().size(), ties.offset(), ties.fetch(), true, rows);
+        return sorted.ordered() ? new Candidate(plan, sorted.cost() + rows, isPrefix(required, ties.keys())) : null;
     }
 
     /** Merges inputs in the required order, sorting those that lack it. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.Collection;
@@ -242,13 +243,15 @@ public final class SqlEngine implements AutoCloseable {
         try {
             PrivilegeCollector privileges = new PrivilegeCollector();
             PlanGuards guards = new PlanGuards(view, context);
+            StatementPlan plan =
+                    new StatementPlanner(session, parsed, view, context, privileges, guards).plan(parsed.statement());
             return PlannedStatement.of(
-                    new StatementPlanner(session, parsed, view, context, privileges, guards).plan(parsed.statement()),
+                    plan,
                     context.parameterTargets(),
                     view,
                     context.snapshotSources(),
                     privileges.result(),
-                    guards.toList(),
+                    guards.neededBy(plan.operators()),
                     variants);
         } catch (StackOverflowError e) {
             // The nesting limits assume a thread stack of the default size. Planning changes no shared state.

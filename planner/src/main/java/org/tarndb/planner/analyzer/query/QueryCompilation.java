@@ -236,13 +236,17 @@ public final class QueryCompilation implements QueryPlanner {
         return subPlan;
     }
 
-    private Plan optimize(RelNode query) {
-        Cancellation cancellation = context.cancellation();
-        TableStatistics statistics = new TableStatistics(
+    TableStatistics newStatistics() {
+        return new TableStatistics(
                 sources.view(),
                 asOfViews,
                 table -> IndexTerms.of(table, sources.view().catalog()),
  sources.guards());
+    }
+
+    private Plan optimize(RelNode query) {
+        Cancellation cancellation = context.cancellation();
+        TableStatistics statistics = newStatistics();
         LogicalRules rules = new LogicalRules(cancellation);
         RelNode rel = rules.apply(new ConstantConditions(sources.guards()).apply(inline(query)));
         RelNode simplified = JoinDisjunctions.apply(OuterJoins.reduce(rel));

@@ -1,5 +1,11 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.expr.AnyElement;
+import org.tarndb.planner.expr.InSet;
+import org.apache.calcite.rel.logical.LogicalUnion;
+import java.util.function.Predicate;
+import org.tarndb.planner.optimizer.statistics.RowEstimator;
+import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -53,6 +59,9 @@ import org.tarndb.storage.type.SqlType;
  * </ul>
  */
 final class Subqueries {
+    /** Each branch of an OR that becomes a union reads the input again. */
+    private static final int MAX_BRANCHES = 4;
+
     private final QueryCompilation compilation;
     private final Map<Subquery.Body, Definition> definitions = new IdentityHashMap<>();
     private final Map<Occurrence, Expr> expressions = new HashMap<>();
@@ -112,13 +121,20 @@ final class Subqueries {
 
     /** Builds a filter. Cheap conjuncts come first, and volatile ones get a node of their own, which no rule moves. */
     RelNode filter(RelNode input, Expr condition) {
-        Map<Boolean, List<Expr>> conjunctsByCost = Exprs.conjuncts(condition).stream()
+        // A constant may decide an OR, as in "? IS NULL OR EXISTS (...)", and leave a subquery that can be joined.
+        Expr simplified = occurIn(condition) && !Exprs.isVolatile(condition)
+                ? new ConstantConditions(compilation.sources().guards()).condition(condition)
+                : condition;
+        Map<Boolean, List<Expr>> conjunctsByCost = Exprs.conjuncts(simplified).stream()
                 .flatMap(conjunct -> Exprs.factor(conjunct).stream())
                 .collect(Collectors.partitioningBy(conjunct -> occurIn(conjunct) || Exprs.isVolatile(conjunct)));
         RelNode rel = Rels.filter(input, Logical.and(conjunctsByCost.getOrDefault(false, List.of())));
         for (Expr conjunct : conjunctsByCost.getOrDefault(true, List.of())) {
             compilation.countRelation();
             RelNode join = semiJoin(rel, conjunct);
+            if (join == null && !Exprs.contains(simplified, CorrelationRef.class::isInstance)) {
+                join = union(rel, conjunct);
+            }
             if (join == null) {
                 AggregateJoiner joiner = new AggregateJoiner(rel);
                 Expr remaining = joiner.replace(conjunct);
@@ -133,6 +149,52 @@ final class Subqueries {
         AggregateJoiner joiner = new AggregateJoiner(input);
         List<Expr> remaining = exprs.stream().map(joiner::replace).toList();
         return Rels.project(joiner.rel, remaining);
+    }
+
+    /**
+     * Rewrites {@code a = x OR b IN (SELECT ...)} as a union, in which each branch rejects the rows of the earlier ones.
+     * Returns null unless every operand can use an index.
+     */
+    private @Nullable RelNode union(RelNode input, Expr conjunct) {
+        if (!(conjunct instanceof Logical or)
+                || or.operands().size() > MAX_BRANCHES
+                || Exprs.isVolatile(or)
+                || !Rels.isRepeatable(input)
+                || hasUnion(input)) {
+            return null;
+        }
+        RowEstimator estimator = new RowEstimator(compilation.newStatistics());
+        Predicate<Expr> isIndexed =
+                expr -> expr instanceof ColumnRef column && estimator.isIndexed(input, column.index());
+        if (!or.operands().stream()
+                .allMatch(operand -> Exprs.conjuncts(operand).stream().anyMatch(part -> searches(part, isIndexed)))) {
+            return null;
+        }
+        List<RelNode> branches = new ArrayList<>();
+        RelNode remaining = input;
+        for (Expr operand : or.operands()) {
+            branches.add(filter(remaining, operand));
+            remaining = Rels.filter(remaining, Call.of(Intrinsic.IS_NOT_TRUE, SqlType.BOOLEAN, operand));
+        }
+        return LogicalUnion.create(branches, true);
+    }
+
+    /** Copying an input that has been copied before could make the query grow exponentially. */
+    private static boolean hasUnion(RelNode rel) {
+        return rel instanceof LogicalUnion || rel.getInputs().stream().anyMatch(Subqueries::hasUnion);
+    }
+
+    /** Returns whether a condition equates an indexed column with constants or with the rows of a subquery. */
+    private boolean searches(Expr condition, Predicate<Expr> isIndexed) {
+        List<Expr> operands = Exprs.children(condition);
+        boolean equates = condition instanceof Subquery subquery
+                ? definition(subquery).runner.kind() != Kind.SCALAR && Rels.isRepeatable(definition(subquery).rel)
+                : condition instanceof InSet
+                        || condition instanceof AnyElement
+                        || (condition instanceof Call call && call.function() == Intrinsic.EQUAL);
+        return equates
+                && operands.stream().filter(Exprs::usesColumns).count() == 1
+                && operands.stream().anyMatch(isIndexed);
     }
 
     /** Returns a semi or anti join for a conjunct, or null if it does not have a suitable form. */

@@ -27,6 +27,9 @@ final class WindowPartition implements AutoCloseable {
     /** The first row of each peer group. */
     private final RowSpool groupStarts;
 
+    private ColumnVector @Nullable [] previous;
+    private int previousPosition;
+
     WindowPartition(Window plan, ExecutionContext context) {
         List<SqlType> types = plan.input().outputTypes();
         int readers = READERS_PER_CALL * plan.calls().size();
@@ -36,12 +39,18 @@ final class WindowPartition implements AutoCloseable {
         this.rows = new RowSpool(BatchBuilder.withNumber(types), context.memory(), readers);
         this.groupStarts = new RowSpool(List.of(SqlType.BIGINT), context.memory(), readers);
     }
-    /** Reads the next partition from sorted rows, whose last column receives the group numbers. Returns false if there is none. */
-    boolean load(BatchCursor input) {
+    /** Discards the rows, so that {@link #read} starts the next partition. */
+    void reset() {
         rows.clear();
         groupStarts.clear();
-        ColumnVector[] previous = null;
-        int previousPosition = 0;
+        previous = null;
+    }
+
+    /**
+     * Reads whole peer groups until there are enough rows or the partition ends. The last column of the sorted input
+     * receives the group numbers.
+     */
+    void read(BatchCursor input, long enough) {
         for (; input.hasRow(); input.advance()) {
             ColumnVector[] row = input.batch().columns();
             int position = input.position();
@@ -49,6 +58,9 @@ final class WindowPartition implements AutoCloseable {
                 break;
             }
             if (previous == null || peerOrder.compare(previous, previousPosition, row, position) != 0) {
+                if (rows.size() >= enough) {
+                    break;
+                }
                 groupStarts.add(new Object[] {rows.size()});
             }
             ((LongVector) row[width]).values()[position] = groupStarts.size() - 1;
@@ -59,7 +71,6 @@ final class WindowPartition implements AutoCloseable {
         if (rows.size() >= Integer.MAX_VALUE) {
             throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "window partition has too many rows");
         }
-        return previous != null;
     }
 
     int size() {

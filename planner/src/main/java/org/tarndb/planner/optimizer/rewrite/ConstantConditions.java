@@ -48,7 +48,7 @@ public final class ConstantConditions {
     }
 
     /** Returns a condition that is TRUE for the same rows. It may be FALSE instead of NULL. */
-    private Expr condition(Expr original) {
+    public Expr condition(Expr original) {
         Boolean constant = guards.isTrue(original);
         if (constant != null) {
             return constant ? Literal.TRUE : Literal.FALSE;

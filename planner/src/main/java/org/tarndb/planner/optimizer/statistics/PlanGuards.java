@@ -1,5 +1,11 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import org.tarndb.planner.exec.aggregate.Aggregate;
+import org.tarndb.planner.exec.setop.UnionAll;
+import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.sort.Limit;
+import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.Plan;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,18 +55,24 @@ public final class PlanGuards {
         double measure(ReadView view, EvaluationContext values);
     }
 
+    /** The kinds of observations. */
+    enum Kind {
+        /** A test that the plan relies on. With the other kinds, a different outcome only makes the plan slow. */
+        DECISION,
+        SIZE,
+        ROWS
+    }
+
     /** An observation and its outcome during planning. Immutable and thread-safe. */
     public static final class Guard {
         private final Probe probe;
         private final double expected;
+        private final Kind kind;
 
-        /** Whether the plan may return wrong rows for another outcome. Otherwise it may only be slow. */
-        private final boolean required;
-
-        private Guard(Probe probe, double expected, boolean required) {
+        private Guard(Probe probe, double expected, Kind kind) {
             this.probe = probe;
             this.expected = expected;
-            this.required = required;
+            this.kind = kind;
         }
     }
 
@@ -81,9 +93,25 @@ public final class PlanGuards {
         return new PlanGuards(view, ConstantContext.INSTANCE);
     }
 
-    /** Returns the guards that have been recorded. */
-    public List<Guard> toList() {
-        return List.copyOf(guards);
+    /** Returns the guards that a finished plan needs. */
+    public List<Guard> neededBy(@Nullable Plan plan) {
+        boolean suitsAnyCount = plan != null && readsOnlyItsResult(plan, false);
+        return guards.stream()
+                .filter(guard -> !(suitsAnyCount && guard.kind == Kind.ROWS))
+                .toList();
+    }
+
+    /** Returns whether no other plan could read fewer rows, or read them much faster, whatever the tables hold. */
+    private static boolean readsOnlyItsResult(Plan plan, boolean limited) {
+        if (plan instanceof TableScan scan) {
+            return scan.filter() == null && (limited || scan.index() == null || scan.indexOnly());
+        }
+        if (plan instanceof Limit limit) {
+            return readsOnlyItsResult(limit.input(), limit.fetch() != null);
+        }
+        boolean isTotal = plan instanceof Aggregate total && total.groupColumns().isEmpty() && !limited;
+        return (plan instanceof Project || plan instanceof UnionAll || isTotal)
+                && plan.inputs().stream().allMatch(input -> readsOnlyItsResult(input, limited));
     }
 
     /**
@@ -95,10 +123,10 @@ public final class PlanGuards {
         for (int i = 0; i < guards.size(); i++) {
             Guard guard = guards.get(i);
             double actual = measure(guard.probe, view, execution);
-            if (guard.required && Double.compare(actual, guard.expected) != 0) {
+            if (guard.kind == Kind.DECISION && Double.compare(actual, guard.expected) != 0) {
                 return Double.POSITIVE_INFINITY;
             }
-            if (!guard.required && !Double.isNaN(actual)) {
+            if (guard.kind != Kind.DECISION && !Double.isNaN(actual)) {
                 double ratio = Math.max(actual, MIN_COUNT) / Math.max(guard.expected, MIN_COUNT);
                 worst = Math.max(worst, Math.max(ratio, 1 / ratio));
             }
@@ -145,7 +173,7 @@ public final class PlanGuards {
             Probe probe = (ignored, values) -> test.test(values) ? 1 : 0;
             double measured = measure(probe, view, execution);
             if (varies) {
-                guards.add(0, new Guard(probe, measured, true)); // These are cheaper than counts.
+                guards.add(0, new Guard(probe, measured, Kind.DECISION)); // These are cheaper than counts.
             }
             return measured;
         });
@@ -160,20 +188,21 @@ public final class PlanGuards {
         CompiledExpr compiled = ExprCompiler.compile(expr);
         return estimate(
                 expr,
+                Kind.SIZE,
                 Exprs.dependsOnSession(expr),
                 (ignored, values) -> size.applyAsDouble(compiled.value(values)),
                 () -> fallback);
     }
 
     /** Returns a count, or the fallback if it is unknown. Counts with equal keys are recorded once. */
-    double estimate(Object key, boolean varies, Probe probe, DoubleSupplier fallback) {
+    double estimate(Object key, Kind kind, boolean varies, Probe probe, DoubleSupplier fallback) {
         Double outcome = outcomes.get(key);
         if (outcome == null) {
             double measured = measure(probe, view, execution);
             outcome = Double.isNaN(measured) ? fallback.getAsDouble() : measured;
             outcomes.put(key, outcome);
             if (varies && estimates++ < MAX_ESTIMATES) {
-                guards.add(new Guard(probe, outcome, false));
+                guards.add(new Guard(probe, outcome, kind));
             }
         }
         return outcome;

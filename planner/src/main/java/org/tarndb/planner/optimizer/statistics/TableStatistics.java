@@ -195,10 +195,11 @@ public final class TableStatistics {
             ToDoubleBiFunction<TableView, EvaluationContext> count,
             DoubleSupplier fallback) {
         if (current.catalog().table(table.id()) != table) {
-            return guards.estimate(key, false, (view, values) -> count.applyAsDouble(view(table), values), fallback);
+            return guards.estimate(key, PlanGuards.Kind.ROWS, false, (view, values) -> count.applyAsDouble(view(table), values), fallback);
         }
         return guards.estimate(
                 key,
+                PlanGuards.Kind.ROWS,
                 rows(table) > SMALL_TABLE_ROWS,
                 (view, values) -> count.applyAsDouble(view.statistics(table), values),
                 fallback);
