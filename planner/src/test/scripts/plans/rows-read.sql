@@ -53,6 +53,9 @@ CREATE INDEX ON item (at);
 /* 0 */ SELECT count(*) FROM orders WHERE note > 'a' AND <<1>> = <<0>>;
 /* 30 */ SELECT number FROM item WHERE state = <<'new'|'retry'>>;
 /* 3000 */ SELECT number FROM item WHERE state = <<'new'|'old'|NULL>> AND rank = <<200|5>>;
+/* 12 */ SELECT note FROM orders WHERE created > (SELECT max(created) FROM orders) - interval '5 min';
+/* 60 */ SELECT note FROM item i JOIN orders ON due BETWEEN date '2020-01-01' + i.rank AND date '2020-01-02' + i.rank
+    WHERE kind = 1 AND number < <<20>>;
 /* 0 */ SELECT note FROM orders WHERE shipped > now() - interval '1 day';
 /* 0 */ SELECT note FROM orders WHERE due >= current_date + <<10000>>::int;
 /* 12 */ SELECT note FROM orders WHERE shipped IS NOT DISTINCT FROM <<NULL|'2024-03-08 00:05Z'>>;
@@ -108,6 +111,10 @@ CREATE INDEX ON item (at);
 /* 200 */ SELECT id, n FROM (SELECT id, customer, count(*) OVER w AS n, row_number() OVER w AS place FROM orders
     WINDOW w AS (PARTITION BY customer ORDER BY total, id ROWS BETWEEN 1 PRECEDING AND 2 FOLLOWING)) s
     WHERE place <= 2 ORDER BY customer DESC, id LIMIT 6;
+/* 32 */ SELECT count(*) FROM (SELECT DISTINCT note FROM orders LIMIT 5) s;
+/* 1800 */ SELECT note FROM orders WHERE created < <<'2024-01-01 08:00'|'2024-01-05'>> ORDER BY id DESC LIMIT 20;
+/* 1800 */ SELECT id FROM orders WHERE due > <<'2025-03-01'>> ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED;
+/* 0 */ SELECT count(1) FROM orders;
 /* 4 */ SELECT min(id), max(id), min(created), max(shipped) FROM orders;
 /* 2 */ SELECT min(created), max(created) FROM orders WHERE status IN (<<'void'>>, <<'done'>>);
 /* 1 */ SELECT max(id) FROM orders WHERE paid = <<true|false>>;

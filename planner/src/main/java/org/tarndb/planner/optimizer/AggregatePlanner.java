@@ -1,5 +1,8 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.exec.setop.SetKind;
+import org.tarndb.planner.exec.setop.SetOperation;
 import org.apache.calcite.rex.RexInputRef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.planner.exec.setop.UnionAll;
@@ -65,7 +68,7 @@ final class AggregatePlanner {
         List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
         if (calls.size() > 1
                 || !calls.stream().allMatch(AggregatePlanner::isMinOrMax)
-                || !JoinPlanner.isSearchable(aggregate.getInput())) {
+                || !Rels.isSingleTable(aggregate.getInput())) {
             return null;
         }
         boolean max = !calls.isEmpty() && calls.get(0).function() == AggregateFunction.MAX;
@@ -97,6 +100,15 @@ final class AggregatePlanner {
                         .map(column -> List.of(new SortKey(column, false, false)))
                         .toList();
         double inputRows = planner.estimator().rows(aggregate.getInput());
+        if (!required.hasOrder() && aggregate.getAggCallList().isEmpty()) {
+            double rows = inputRows * required.rows() / allRows.rows();
+            Candidate input = planner.plan(aggregate.getInput(), new RequiredProperties(List.of(), rows));
+            Plan values = ProjectFilterPlanner.selectColumns(input.plan(), columns);
+            return new Candidate(
+                    new SetOperation(SetKind.UNION, false, List.of(values), allRows.rows()),
+                    input.cost() + rows * Cost.HASH_PROBE,
+                    true);
+        }
         List<Candidate> candidates = new ArrayList<>(List.of(allRows));
         for (List<SortKey> order : orders) {
             double chunks = planner.estimator()
@@ -140,6 +152,10 @@ final class AggregatePlanner {
         AggregateCall call = OpaqueAggregate.calls(aggregate).get(0);
         RelNode input = aggregate.getInput();
         int column = call.function() == AggregateFunction.COUNT ? call.arguments().get(0) : -1;
+        boolean countsConstant = column >= 0
+                && input instanceof Project values
+                && Rexes.toExpr(values.getProjects().get(column)) instanceof Literal literal
+                && literal.value() != null;
         while (input instanceof Project project
                 && project.getProjects().stream().allMatch(RexUtil::isDeterministic)) {
             column = column >= 0 && project.getProjects().get(column) instanceof RexInputRef source
@@ -154,7 +170,7 @@ final class AggregatePlanner {
         TableDef def = table.table();
         boolean countsEachRow = call.distinct()
                 ? def.primaryKey().equals(List.of(column))
-                : column >= 0 && column < def.columns().size() && !def.columns().get(column).nullable();
+                : countsConstant || (column >= 0 && column < def.columns().size() && !def.columns().get(column).nullable());
         return call.function() == AggregateFunction.COUNT_STAR || countsEachRow
                 ? new Candidate(table.applyAsOf(new CountRows(def)), 1, true)
                 : null;
@@ -172,7 +188,7 @@ final class AggregatePlanner {
         RelNode input = aggregate.getInput();
         List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
         if (calls.isEmpty()
-                || !JoinPlanner.isSearchable(input)
+                || !Rels.isRepeatable(input)
                 || !calls.stream().allMatch(AggregatePlanner::isMinOrMax)) {
             return null;
         }

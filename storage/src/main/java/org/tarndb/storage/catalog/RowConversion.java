@@ -88,7 +88,7 @@ public final class RowConversion {
             ColumnDef column = ordinal == NO_COLUMN ? null : after.columns().get(ordinal);
             String label = column == null ? "" : after.name() + "." + column.name();
             return (row, argument) -> {
-                @Nullable Object[] values = before.layout().decodeInline(row);
+                @Nullable Object[] values = before.layout().valuesToCopy(row, after.layout());
                 if (column != null) {
                     values[ordinal] = Casts.assign(
                             value == null ? before.layout().get(row, ordinal) : value.apply(argument),

@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -53,6 +54,10 @@ final class RowFormat implements RowReader {
     static final int FILL_HEADER_BYTES = Short.BYTES + Long.BYTES + Integer.BYTES;
 
     private static final byte[] EMPTY = new byte[0];
+
+    /** The bytes of a variable-width value, which {@link #encode} takes over without decoding them. */
+    @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
+    private record Encoded(byte[] bytes) {}
 
     private final SqlType[] types;
     /** The byte offset of each fixed-width column, or {@code ~i} for the i-th variable-width column. */
@@ -164,6 +169,17 @@ final class RowFormat implements RowReader {
         return positions[column] >= 0 || isReference(row, column)
                 ? 0
                 : variableEnd(row, column) - variableStart(row, column);
+    }
+
+    /** Returns a value that only {@link #encode} can use, for a column of the specified type. */
+    @Nullable
+    Object getToCopy(byte[] row, int column, SqlType target) {
+        if (isReference(row, column)) {
+            return largeValue(row, column);
+        }
+        return positions[column] >= 0 || isNull(row, column) || !types[column].equals(target)
+                ? get(row, column)
+                : new Encoded(Arrays.copyOfRange(row, variableStart(row, column), variableEnd(row, column)));
     }
 
     /** Returns the start offset of a variable-width column. */
@@ -286,6 +302,8 @@ final class RowFormat implements RowReader {
                 if (value instanceof LargeValue large) {
                     bytes = large.reference;
                     largeBytes += large.sizeBytes();
+                } else if (value instanceof Encoded copied) {
+                    bytes = copied.bytes;
                 } else {
                     bytes = value == null ? EMPTY : types[i].encode(value);
                 }

@@ -80,7 +80,7 @@ public record TableScan(
     }
 
     @Override
-    public Operator createOperator(ExecutionContext context) {
+    public ScanOperator createOperator(ExecutionContext context) {
         TableView view = context.table(table);
         KeyRanges keys = new KeyRanges(view, index, context);
         List<KeyRange> ranges = order.merges() ? List.of(KeyRange.all()) : keys.of(bounds);
