@@ -112,7 +112,7 @@ CREATE INDEX ON item (at);
     WINDOW w AS (PARTITION BY customer ORDER BY total, id ROWS BETWEEN 1 PRECEDING AND 2 FOLLOWING)) s
     WHERE place <= 2 ORDER BY customer DESC, id LIMIT 6;
 /* 32 */ SELECT count(*) FROM (SELECT DISTINCT note FROM orders LIMIT 5) s;
-/* 1800 */ SELECT note FROM orders WHERE created < <<'2024-01-01 08:00'|'2024-01-05'>> ORDER BY id DESC LIMIT 20;
+/* 1800 */ SELECT note FROM orders WHERE created < <<'2024-01-01 04:00'|'2024-01-05'>> ORDER BY id DESC LIMIT 20;
 /* 1800 */ SELECT id FROM orders WHERE due > <<'2025-03-01'>> ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED;
 /* 0 */ SELECT count(1) FROM orders;
 /* 4 */ SELECT min(id), max(id), min(created), max(shipped) FROM orders;

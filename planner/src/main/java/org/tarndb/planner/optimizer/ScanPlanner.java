@@ -309,7 +309,7 @@ final class ScanPlanner {
             parts = Math.max(parts, part + 1);
         }
         double groups = Math.max(1, scan.estimatedRows() / statistics.rowsPerValue(scan.table(), index, parts));
-        double cost = groups * (2 * Cost.SEEK + Cost.FETCH) * Cost.randomAccess(statistics.rows(scan.table()));
+        double cost = groups * SKIP_COST / 2 * Cost.randomAccess(statistics.rows(scan.table()));
         return new Candidate(scan.withGroupParts(parts, groups), cost, true);
     }
 
