@@ -185,6 +185,12 @@ final class ComparisonBinder {
             all.replaceAll(value ->
                     Exprs.usesColumns(value) ? value : context.coercer().coerce(value, SqlType.REAL));
         }
+        if (all.get(0).type().kind().isDateTime()
+                && Exprs.types(all).stream().anyMatch(type -> type.kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE)) {
+            // Two local times can denote the same instant.
+            all.replaceAll(value ->
+                    Exprs.usesColumns(value) ? value : context.coercer().coerce(value, SqlType.TIMESTAMP_TZ));
+        }
         List<Expr> values = context.coercer().matchOids(all);
         return reuse(values.get(0), operand -> new InSet(operand, values.subList(1, values.size())));
     }
