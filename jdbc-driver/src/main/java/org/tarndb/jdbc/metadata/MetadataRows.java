@@ -1,5 +1,6 @@
 package org.tarndb.jdbc.metadata;
 
+import java.util.function.Function;
 import java.sql.DatabaseMetaData;
 import java.sql.Types;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ public final class MetadataRows {
 
     private static final List<String> TABLE_TYPES =
             List.of("SEQUENCE", "TABLE", "TEMPORARY SEQUENCE", "TEMPORARY TABLE", "TEMPORARY VIEW", "VIEW");
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
 
     private MetadataRows() {}
 
@@ -70,7 +73,7 @@ public final class MetadataRows {
         List<String> requested = types == null ? TABLE_TYPES : Arrays.asList(types);
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (TableInfo table :
-                findByPattern(session, catalog, schemaPattern, tablePattern, requested.contains("VIEW"))) {
+                findByPattern(session, session::tableNames, catalog, schemaPattern, tablePattern, requested.contains("VIEW"))) {
             if (requested.contains(table.type())) {
                 rows.add(row(
                         TableInfo.CATALOG,
@@ -96,7 +99,7 @@ public final class MetadataRows {
             @Nullable String columnPattern) {
         Predicate<String> filter = like(columnPattern);
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (TableInfo table : findByPattern(session, catalog, schemaPattern, tablePattern, true)) {
+        for (TableInfo table : findByPattern(session, session::tables, catalog, schemaPattern, tablePattern, true)) {
             for (int i = 0; i < table.columns().size(); i++) {
                 TableInfo.Column column = table.columns().get(i);
                 if (filter.test(column.name())) {
@@ -188,7 +191,7 @@ public final class MetadataRows {
     public static Rows tablePrivileges(
             Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (TableInfo table : findByPattern(session, catalog, schemaPattern, pattern, false)) {
+        for (TableInfo table : findByPattern(session, session::tables, catalog, schemaPattern, pattern, false)) {
             for (TableInfo.Grant grant : table.grants()) {
                 rows.add(row(
                         TableInfo.CATALOG,
@@ -366,21 +369,21 @@ public final class MetadataRows {
 
     // Foreign keys
 
-    public static Rows importedKeys(Session session, BiPredicate<String, String> referencing) {
+    public static Rows importedKeys(Session session, TableInfo.Filter referencing) {
         return toRows(
                 MetadataColumns.FOREIGN_KEYS,
-                foreignKeys(session, (schema, name) -> true, referencing),
+                foreignKeys(session, TableInfo.Filter.ALL, referencing),
                 "PKTABLE_SCHEM",
                 "PKTABLE_NAME",
                 "FK_NAME");
     }
 
-    public static Rows exportedKeys(Session session, BiPredicate<String, String> referenced) {
-        return crossReference(session, referenced, (schema, name) -> true);
+    public static Rows exportedKeys(Session session, TableInfo.Filter referenced) {
+        return crossReference(session, referenced, TableInfo.Filter.ALL);
     }
 
     public static Rows crossReference(
-            Session session, BiPredicate<String, String> referenced, BiPredicate<String, String> referencing) {
+            Session session, TableInfo.Filter referenced, TableInfo.Filter referencing) {
         return toRows(
                 MetadataColumns.FOREIGN_KEYS,
                 foreignKeys(session, referenced, referencing),
@@ -390,11 +393,13 @@ public final class MetadataRows {
     }
 
     private static List<@Nullable Object[]> foreignKeys(
-            Session session, BiPredicate<String, String> referenced, BiPredicate<String, String> referencing) {
+            Session session, TableInfo.Filter referenced, TableInfo.Filter referencing) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (TableInfo table : session.tables(referencing)) {
+        for (TableInfo table :
+                referencing.exactName() == null ? session.tablesReferencing(referenced) : session.tables(referencing)) {
             for (TableInfo.ForeignKey key : table.foreignKeys()) {
-                if (!referenced.test(key.referencedSchema(), key.referencedTable())) {
+                if (!referencing.condition().test(table.schema(), table.name())
+|| !referenced.condition().test(key.referencedSchema(), key.referencedTable())) {
                     continue;
                 }
                 for (int i = 0; i < key.columns().size(); i++) {
@@ -442,10 +447,10 @@ public final class MetadataRows {
     // Name matching
 
     /** Returns a filter on a table's exact schema and name. A null argument matches everything. */
-    public static BiPredicate<String, String> tableFilter(
+    public static TableInfo.Filter tableFilter(
             @Nullable String catalog, @Nullable String schema, @Nullable String name) {
-        return (tableSchema, tableName) ->
-                matches(catalog, TableInfo.CATALOG) && matches(schema, tableSchema) && matches(name, tableName);
+        return new TableInfo.Filter(name, (tableSchema, tableName) ->
+                matches(catalog, TableInfo.CATALOG) && matches(schema, tableSchema) && matches(name, tableName));
     }
 
     private static boolean matches(@Nullable String requested, String actual) {
@@ -464,6 +469,7 @@ public final class MetadataRows {
 
     private static List<TableInfo> findByPattern(
             Session session,
+            Function<TableInfo.Filter, List<TableInfo>> source,
             @Nullable String catalog,
             @Nullable String schemaPattern,
             @Nullable String tablePattern,
@@ -473,12 +479,11 @@ public final class MetadataRows {
         }
         Predicate<String> schemas = like(schemaPattern);
         Predicate<String> names = like(tablePattern);
-        List<TableInfo> tables =
-                new ArrayList<>(session.tables((schema, name) -> schemas.test(schema) && names.test(name)));
-        if (includeViews && schemas.test(TableInfo.SYSTEM_SCHEMA)) {
-            session.systemViews().stream()
-                    .filter(view -> names.test(view.name()))
-                    .forEach(tables::add);
+        TableInfo.Filter filter =
+                new TableInfo.Filter(exactMatch(tablePattern), (schema, name) -> names.test(name) && schemas.test(schema));
+        List<TableInfo> tables = new ArrayList<>(source.apply(filter));
+        if (includeViews) {
+            tables.addAll(session.systemViews(filter));
         }
         tables.sort(BY_NAME);
         return tables;
@@ -486,9 +491,16 @@ public final class MetadataRows {
 
     /** Compiles a case-sensitive LIKE pattern with backslash as its escape. A null pattern matches everything. */
     private static Predicate<String> like(@Nullable String pattern) {
-        return pattern == null
+        return pattern == null || pattern.equals("%")
                 ? name -> true
                 : Pattern.compile(regex(pattern), Pattern.DOTALL).asMatchPredicate();
+    }
+
+    /** Returns the only name that a LIKE pattern matches, or null if the pattern has a wildcard. */
+    private static @Nullable String exactMatch(@Nullable String pattern) {
+        return pattern == null || ESCAPE.matcher(pattern).replaceAll("").chars().anyMatch(c -> c == '%' || c == '_')
+                ? null
+                : ESCAPE.matcher(pattern).replaceAll("$1");
     }
 
     private static String regex(String like) {
