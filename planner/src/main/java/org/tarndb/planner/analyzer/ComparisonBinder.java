@@ -207,7 +207,8 @@ final class ComparisonBinder {
             alternatives.add(Logical.and(pairs));
             leading.add(pairs.get(0).arguments().get(1));
         }
-        boolean searchable = leading.size() > MAX_SHORT_LIST && operand.get(0) instanceof ColumnRef
+        boolean searchable = leading.size() > MAX_SHORT_LIST
+                && operand.get(0) instanceof ColumnRef
                 && leading.stream().allMatch(value -> value instanceof Literal || value instanceof ParameterRef);
         return searchable
                 ? Logical.and(List.of(new InSet(operand.get(0), leading), Logical.or(alternatives)))

@@ -1,11 +1,11 @@
 package org.tarndb.planner.expr;
 
-import java.util.concurrent.TimeUnit;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.pattern.LikePattern;
@@ -67,7 +67,8 @@ public record KeyLimit(Kind kind, boolean upper, Expr operand) implements Compos
                 case PATTERN -> ofPrefix(LikePattern.prefix((String) value));
                 case PREFIX -> ofPrefix((String) value);
                 case FLOAT -> (Object) (upper ? Math.nextUp((Double) value) : Math.nextDown((Double) value));
-                case LOCAL_TIME -> (Object) localTime((Long) value, context.session().zone());
+                case LOCAL_TIME ->
+                    (Object) localTime((Long) value, context.session().zone());
             };
         });
     }

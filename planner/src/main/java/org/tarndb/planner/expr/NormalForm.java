@@ -1,13 +1,13 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.SqlType;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * Normalization of expressions, so that equivalent ones can be matched with {@code equals}.

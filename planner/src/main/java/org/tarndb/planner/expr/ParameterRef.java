@@ -25,7 +25,8 @@ public record ParameterRef(int index, SqlType type) implements Expr {
 
     @Nullable
     Object value(EvaluationContext context) {
-        SqlType boundType = index < context.parameters().count() ? context.parameters().type(index) : null;
+        SqlType boundType =
+                index < context.parameters().count() ? context.parameters().type(index) : null;
         if (boundType == null) {
             throw new TarnException(ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + (index + 1));
         }

@@ -1,24 +1,23 @@
 package org.tarndb.planner.optimizer;
 
-import org.tarndb.planner.algebra.Rexes;
-import org.tarndb.planner.exec.setop.SetKind;
-import org.tarndb.planner.exec.setop.SetOperation;
-import org.apache.calcite.rex.RexInputRef;
-import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.planner.exec.setop.UnionAll;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OpaqueAggregate;
+import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.scan.CountRows;
+import org.tarndb.planner.exec.setop.SetKind;
+import org.tarndb.planner.exec.setop.SetOperation;
+import org.tarndb.planner.exec.setop.UnionAll;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Call;
@@ -26,6 +25,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -112,7 +112,9 @@ final class AggregatePlanner {
         List<Candidate> candidates = new ArrayList<>(List.of(allRows));
         for (List<SortKey> order : orders) {
             double chunks = planner.estimator()
-                    .groups(aggregate.getInput(), order.stream().map(SortKey::column).toList());
+                    .groups(
+                            aggregate.getInput(),
+                            order.stream().map(SortKey::column).toList());
             double fraction = Math.min(1, required.rows() / allRows.rows() + 1 / chunks);
             Candidate input = planner.plan(aggregate.getInput(), new RequiredProperties(order, inputRows * fraction));
             if (input.ordered()) {
@@ -142,7 +144,8 @@ final class AggregatePlanner {
         Plan plan = operator(aggregate, input.plan());
         double perRow =
                 Cost.HASH_PROBE + Cost.EVALUATE * aggregate.getAggCallList().size();
-        return new Candidate(plan, input.cost() + input.rows() * perRow + plan.estimatedRows() * Cost.HASH_INSERT, ordered);
+        return new Candidate(
+                plan, input.cost() + input.rows() * perRow + plan.estimatedRows() * Cost.HASH_INSERT, ordered);
     }
 
     private static @Nullable Candidate countRows(Aggregate aggregate) {
@@ -151,7 +154,8 @@ final class AggregatePlanner {
         }
         AggregateCall call = OpaqueAggregate.calls(aggregate).get(0);
         RelNode input = aggregate.getInput();
-        int column = call.function() == AggregateFunction.COUNT ? call.arguments().get(0) : -1;
+        int column =
+                call.function() == AggregateFunction.COUNT ? call.arguments().get(0) : -1;
         boolean countsConstant = column >= 0
                 && input instanceof Project values
                 && Rexes.toExpr(values.getProjects().get(column)) instanceof Literal literal
@@ -170,7 +174,10 @@ final class AggregatePlanner {
         TableDef def = table.table();
         boolean countsEachRow = call.distinct()
                 ? def.primaryKey().equals(List.of(column))
-                : countsConstant || (column >= 0 && column < def.columns().size() && !def.columns().get(column).nullable());
+                : countsConstant
+                        || (column >= 0
+                                && column < def.columns().size()
+                                && !def.columns().get(column).nullable());
         return call.function() == AggregateFunction.COUNT_STAR || countsEachRow
                 ? new Candidate(table.applyAsOf(new CountRows(def)), 1, true)
                 : null;
@@ -187,9 +194,7 @@ final class AggregatePlanner {
     private @Nullable Candidate minMaxByIndex(Aggregate aggregate) {
         RelNode input = aggregate.getInput();
         List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
-        if (calls.isEmpty()
-                || !Rels.isRepeatable(input)
-                || !calls.stream().allMatch(AggregatePlanner::isMinOrMax)) {
+        if (calls.isEmpty() || !Rels.isRepeatable(input) || !calls.stream().allMatch(AggregatePlanner::isMinOrMax)) {
             return null;
         }
         List<Plan> extremes = new ArrayList<>();

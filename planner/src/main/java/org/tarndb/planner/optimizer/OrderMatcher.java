@@ -61,7 +61,8 @@ final class OrderMatcher {
                 return null;
             }
             boolean backward = next.descending() != columns.get(part).descending();
-            boolean movesNulls = mayBeNull(part) && next.nullsFirst() != (columns.get(part).nullsFirst() ^ backward);
+            boolean movesNulls =
+                    mayBeNull(part) && next.nullsFirst() != (columns.get(part).nullsFirst() ^ backward);
             if (result == null && (!movesNulls || part <= access.listedParts())) {
                 result = new ScanOrder(backward, movesNulls ? part : ignoredParts, movesNulls, 0);
             } else if (result == null || movesNulls || backward != result.descending()) {

@@ -1,8 +1,5 @@
 package org.tarndb.planner.optimizer;
 
-import org.tarndb.planner.algebra.VirtualTable;
-import org.tarndb.planner.expr.Literal;
-import org.tarndb.storage.type.Casts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -18,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.algebra.SnapshotRelation;
+import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.ValuesScan;
@@ -27,9 +25,11 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 
@@ -68,9 +68,7 @@ final class ProjectFilterPlanner {
     }
 
     private Candidate filter(RelNode rel, RelNode source, List<RexNode> conjuncts, RequiredProperties required) {
-        if (source instanceof Project project
-                && Rels.isSingleTable(project)
-                && canPushThrough(project, conjuncts)) {
+        if (source instanceof Project project && Rels.isSingleTable(project) && canPushThrough(project, conjuncts)) {
             List<RexNode> below = new ArrayList<>();
             conjuncts.forEach(conjunct -> below.add(RelOptUtil.pushPastProject(conjunct, project)));
             RelNode pushed = project.copy(project.getTraitSet(), List.of(Rels.filter(project.getInput(), below)));
@@ -82,7 +80,8 @@ final class ProjectFilterPlanner {
         Candidate input = planner.plan(source, new RequiredProperties(required.order(), required.rows() / fraction));
         Expr condition = Logical.and(Rexes.toExpr(conjuncts));
         Plan plan = new Filter(input.plan(), ExprCompiler.compile(condition), Math.min(rows, input.rows()));
-        return new Candidate(plan, input.cost() + input.rowsRead(required.rows() / fraction) * Cost.EVALUATE, input.ordered());
+        return new Candidate(
+                plan, input.cost() + input.rowsRead(required.rows() / fraction) * Cost.EVALUATE, input.ordered());
     }
 
     private static boolean canPushThrough(Project project, List<RexNode> conjuncts) {
@@ -148,7 +147,8 @@ final class ProjectFilterPlanner {
         if (source instanceof TableScan scan) {
             return planProjectedScan(project, scan, conjuncts, required);
         }
-        Candidate input = planner.plan(project.getInput(), below(required, orderBelow(project.getProjects(), required.order())));
+        Candidate input =
+                planner.plan(project.getInput(), below(required, orderBelow(project.getProjects(), required.order())));
         boolean ordered = satisfiesOrder(project, input, required);
         List<Integer> plainColumns = projectedColumns(input.plan());
         if (plainColumns == null) {

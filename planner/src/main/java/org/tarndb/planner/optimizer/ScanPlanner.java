@@ -1,23 +1,11 @@
 package org.tarndb.planner.optimizer;
 
-import org.tarndb.planner.expr.Subquery;
-import org.tarndb.planner.exec.sort.Sort;
-import org.tarndb.planner.exec.scan.AdaptiveScan;
-import java.util.Collections;
-import org.tarndb.planner.expr.ColumnRef;
-import org.tarndb.planner.expr.CompiledExpr;
-import org.tarndb.planner.exec.Project;
-import java.util.function.Function;
-import org.tarndb.planner.exec.setop.UnionAll;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.planner.expr.Call;
-import org.tarndb.planner.exec.scan.ScanOrder;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -25,13 +13,22 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.scan.AdaptiveScan;
 import org.tarndb.planner.exec.scan.EntryColumns;
+import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.scan.TableColumns;
+import org.tarndb.planner.exec.setop.UnionAll;
+import org.tarndb.planner.exec.sort.Sort;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.optimizer.predicate.ImplicationProver;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.ScanConditions;
@@ -41,6 +38,7 @@ import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * The choice of an access path for a table.
@@ -174,7 +172,9 @@ final class ScanPlanner {
                 .thenComparingInt(access -> access.unused().size()));
         ScanConditions conditions = ScanConditions.of(request.conjuncts, terms(request.source));
         double resultRows = statistics.rows(request.table())
-                * (request.conjuncts.isEmpty() ? 1 : estimator.selectivity(request.scan, Rexes.toRex(Logical.and(request.conjuncts))));
+                * (request.conjuncts.isEmpty()
+                        ? 1
+                        : estimator.selectivity(request.scan, Rexes.toRex(Logical.and(request.conjuncts))));
         List<Path> paths = new ArrayList<>();
         for (KeyAccess access : searches) {
             addPath(request, conditions, access, resultRows, paths);
@@ -197,7 +197,8 @@ final class ScanPlanner {
     private static Path cheapest(List<Path> paths, Request request) {
         return Collections.min(
                 paths,
-                Comparator.comparingDouble(path -> ProjectFilterPlanner.costWithSort(path.candidate, request.required)));
+                Comparator.comparingDouble(
+                        path -> ProjectFilterPlanner.costWithSort(path.candidate, request.required)));
     }
 
     /** Bounds the cost of a path that is cheap only if its filter soon finds enough rows for a limit. */
@@ -219,8 +220,9 @@ final class ScanPlanner {
     private void addPath(
             Request request, ScanConditions conditions, KeyAccess access, double resultRows, List<Path> paths) {
         IndexDef index = access.index();
-        ScanOrder order =
-                new OrderMatcher(access, terms(request.source), conditions.fixedTerms(), request.required.order()).match();
+        ScanOrder order = new OrderMatcher(
+                        access, terms(request.source), conditions.fixedTerms(), request.required.order())
+                .match();
         boolean narrows = index == null || access.isBounded() || !index.coversAllRows();
         if (narrows && (order == null || order.merges())) {
             addPath(request, access, null, resultRows, paths);

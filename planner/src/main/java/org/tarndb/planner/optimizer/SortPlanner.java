@@ -1,21 +1,20 @@
 package org.tarndb.planner.optimizer;
 
-import java.util.stream.Stream;
-import org.tarndb.planner.exec.window.Window;
-import org.jspecify.annotations.Nullable;
-import org.apache.calcite.rel.RelNode;
-import org.tarndb.planner.exec.sort.SortedMerge;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Sort;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.exec.sort.SortedMerge;
 import org.tarndb.planner.exec.sort.TopN;
+import org.tarndb.planner.exec.window.Window;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.optimizer.statistics.RowEstimator;
 
 /**
  * The planner for ORDER BY, OFFSET and FETCH. It omits the sort for ordered input. For a limit, it uses top-N and also
@@ -40,10 +39,14 @@ final class SortPlanner {
                         key.nullDirection == RelFieldCollation.NullDirection.FIRST))
                 .toList();
         double offset = sort.offset == null ? 0 : planner.estimator().count(sort.offset);
-        double fetch = sort.fetch == null ? Double.POSITIVE_INFINITY : planner.estimator().count(sort.fetch);
+        double fetch = sort.fetch == null
+                ? Double.POSITIVE_INFINITY
+                : planner.estimator().count(sort.fetch);
         boolean limited = sort.offset != null || sort.fetch != null;
         List<SortKey> order = keys.isEmpty() && !limited ? required.order() : keys;
-        double needed = Math.min(fetch, order.equals(required.order()) || isPrefix(required, keys) ? required.rows() : fetch) + offset;
+        double needed =
+                Math.min(fetch, order.equals(required.order()) || isPrefix(required, keys) ? required.rows() : fetch)
+                        + offset;
         Sorted input = sorted(sort.getInput(), new RequiredProperties(order, needed), !keys.isEmpty());
         double rows = Math.min(Math.max(input.source.rows() - offset, 0), fetch);
         Expr offsetExpr = sort.offset == null ? null : Rexes.toExpr(sort.offset);
@@ -54,7 +57,9 @@ final class SortPlanner {
             if (fetchExpr != null) {
                 plan = TopN.of(plan, keys, input.presorted, offsetExpr, fetchExpr, false, rows);
                 return new Candidate(
-                        plan, cost + Cost.topN(input.rows, Math.min(input.rows, fetch + offset)), isPrefix(required, keys));
+                        plan,
+                        cost + Cost.topN(input.rows, Math.min(input.rows, fetch + offset)),
+                        isPrefix(required, keys));
             }
             plan = new org.tarndb.planner.exec.sort.Sort(plan, keys, input.presorted);
             cost += Cost.sort(input.rows);
@@ -151,7 +156,10 @@ final class SortPlanner {
         List<Plan> plans = new ArrayList<>();
         double cost = 0;
         for (Candidate input : inputs) {
-            plans.add(input.ordered() ? input.plan() : new org.tarndb.planner.exec.sort.Sort(input.plan(), required.order()));
+            plans.add(
+                    input.ordered()
+                            ? input.plan()
+                            : new org.tarndb.planner.exec.sort.Sort(input.plan(), required.order()));
             cost += input.cost() + (input.ordered() ? 0 : Cost.sort(input.rows()));
         }
         Plan plan = new SortedMerge(plans, required.order());

@@ -1,8 +1,5 @@
 package org.tarndb.planner.prepare;
 
-import org.tarndb.planner.exec.statement.RowsPlan;
-import org.tarndb.planner.exec.statement.QueryPlan;
-import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +18,10 @@ import org.tarndb.planner.exec.scan.SnapshotScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
+import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -131,7 +130,10 @@ public record PlannedStatement(
     }
 
     private boolean readsOnlySystemViews() {
-        return plan instanceof RowsPlan && !plan.hasEffects() && asOfNodes.isEmpty() && !privileges.builtIns().isEmpty();
+        return plan instanceof RowsPlan
+                && !plan.hasEffects()
+                && asOfNodes.isEmpty()
+                && !privileges.builtIns().isEmpty();
     }
 
     /** Returns whether the catalog is unchanged and the tables are still roughly the same size. */

@@ -1,6 +1,5 @@
 package org.tarndb.planner.prepare;
 
-import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
@@ -19,6 +18,7 @@ import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.optimizer.AccessPaths;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.type.SqlType;

@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.exec.scan.VirtualScan;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.ZoneOffset;
@@ -13,6 +12,7 @@ import org.tarndb.parser.StatementShape;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
@@ -34,6 +34,7 @@ final class GenericPlans {
     private static final int REQUIRED_MATCHES = 2;
     /** The number of statements to skip before a rejected generic plan is considered again. */
     private static final int RETRY_INTERVAL = 100;
+
     private record Key(SearchPath path, String text, List<@Nullable SqlType> types) {}
 
     /** @param matches the number of custom plans that matched, or the negated number of statements to skip */
@@ -63,7 +64,8 @@ final class GenericPlans {
             return instance;
         }
         DefaultPreparedSql custom = session.preparer().prepareCustom(sql, cancellation);
-        candidates.put(key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape.values(), cancellation));
+        candidates.put(
+                key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape.values(), cancellation));
         return custom;
     }
 
@@ -115,7 +117,8 @@ final class GenericPlans {
         }
         try {
             return switch (type.kind()) {
-                case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP -> Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
+                case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP ->
+                    Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
                 default -> null;
             };
         } catch (TarnException e) {
@@ -128,7 +131,8 @@ final class GenericPlans {
         if (candidate.matches() < 0) {
             return skipping(-candidate.matches() - 1);
         }
-        if (!custom.planned().asOfNodes().isEmpty() || !custom.planned().snapshotSources().isEmpty()) {
+        if (!custom.planned().asOfNodes().isEmpty()
+                || !custom.planned().snapshotSources().isEmpty()) {
             return skipping(RETRY_INTERVAL);
         }
         SqlEngine engine = custom.session().engine();

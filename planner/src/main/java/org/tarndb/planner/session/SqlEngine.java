@@ -1,8 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.exec.statement.StatementPlan;
-import org.tarndb.planner.prepare.PlanVariants;
-import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +17,12 @@ import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
+import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.security.ErrorRedaction;

@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -25,6 +24,7 @@ import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -49,14 +49,17 @@ record StatementPlanner(
     }
 
     private QueryPlanner queries() {
-        return session.engine().planners().create(parsed.path(), view, parsed.parameterTypes(), context, privileges, guards);
+        return session.engine()
+                .planners()
+                .create(parsed.path(), view, parsed.parameterTypes(), context, privileges, guards);
     }
 
     /** Returns a source of query planners for the catalog that is current when the statement runs. */
     BiFunction<ReadView, StatementContext, QueryPlanner> queriesAtExecution() {
         QueryPlanners planners = session.engine().planners();
         SearchPath path = parsed.path();
-        return (current, running) -> planners.create(path, current, List.of(), running, new PrivilegeCollector(), new PlanGuards(current, running));
+        return (current, running) -> planners.create(
+                path, current, List.of(), running, new PrivilegeCollector(), new PlanGuards(current, running));
     }
 
     StatementPlan query(Query node) {
@@ -92,8 +95,9 @@ record StatementPlanner(
         List<@Nullable SqlType> types = parsed.parameterTypes();
         return new CreateTableAsPlan(node, source, (scope, running) -> {
             PrivilegeCollector needed = new PrivilegeCollector();
-            StatementPlan plan =
-                    QueryPlanners.planQuery(node.query(), planners.create(path, scope.view(), types, running, needed, new PlanGuards(scope.view(), running)));
+            StatementPlan plan = QueryPlanners.planQuery(
+                    node.query(),
+                    planners.create(path, scope.view(), types, running, needed, new PlanGuards(scope.view(), running)));
             needed.result().check(running.session().services().authorizer());
             Collection<SchemaObject> sources =
                     needed.result().relationsIn(scope.view().catalog());

@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.prepare.PlanVariants;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -19,6 +18,7 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
 import org.tarndb.storage.catalog.TableDef;
@@ -77,8 +77,8 @@ final class StatementPreparer {
                             transaction.view(),
                             List.of(),
                             RequiredPrivileges.NONE,
-List.of(),
-new PlanVariants()));
+                            List.of(),
+                            new PlanVariants()));
         }
     }
 

@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.planner.optimizer.predicate.KeyAccess;
-import org.tarndb.txn.view.ReadView;
-import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +14,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.statistics.KeyRangeEstimator;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.view.ReadView;
 
 /** Tests row count estimates for index ranges, and the choice of access path for empty tables. */
 class KeyEstimateTest {

@@ -1,11 +1,11 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.exec.VersionResolver;
 import org.tarndb.planner.optimizer.AccessPaths;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
@@ -20,7 +20,11 @@ import org.tarndb.txn.view.ReadView;
  * @param guards the values of the execution that the plan is for
  */
 public record PlanContext(
-        ReadView view, VersionResolver versions, Supplier<InformationSchema> systemViews, AccessPaths access, PlanGuards guards) {
+        ReadView view,
+        VersionResolver versions,
+        Supplier<InformationSchema> systemViews,
+        AccessPaths access,
+        PlanGuards guards) {
     /** Returns the context for a plan that runs before any guard has been checked. */
     PlanContext withoutValues() {
         return new PlanContext(view, versions, systemViews, access, PlanGuards.withoutValues(view));

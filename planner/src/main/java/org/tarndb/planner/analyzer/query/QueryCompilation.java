@@ -1,7 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.optimizer.rewrite.Decorrelator;
-import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -49,6 +47,8 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.optimizer.PhysicalPlanner;
 import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
+import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
+import org.tarndb.planner.optimizer.rewrite.Decorrelator;
 import org.tarndb.planner.optimizer.rewrite.JoinDisjunctions;
 import org.tarndb.planner.optimizer.rewrite.JoinOrder;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
@@ -214,7 +214,9 @@ public final class QueryCompilation implements QueryPlanner {
         }
         int firstUse = context.parameters().uses().size();
         Values row = new Values(List.of(new RowConstructor(List.of(value), value.position())), value.position());
-        Plan plan = new QueryCompilation(context, sources.withoutValues()).plan(row, List.of()).plan();
+        Plan plan = new QueryCompilation(context, sources.withoutValues())
+                .plan(row, List.of())
+                .plan();
         List<Integer> uses = context.parameters().uses();
         String text =
                 (kind == PointInTime.Kind.CSN ? "AS OF CSN " : "FOR SYSTEM_TIME AS OF ") + SqlPrinter.print(value);
@@ -242,7 +244,7 @@ public final class QueryCompilation implements QueryPlanner {
                 sources.view(),
                 asOfViews,
                 table -> IndexTerms.of(table, sources.view().catalog()),
- sources.guards());
+                sources.guards());
     }
 
     private Plan optimize(RelNode query) {

@@ -1,12 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.expr.AnyElement;
-import org.tarndb.planner.expr.InSet;
-import org.apache.calcite.rel.logical.LogicalUnion;
-import java.util.function.Predicate;
-import org.tarndb.planner.optimizer.statistics.RowEstimator;
-import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
-import org.tarndb.planner.expr.ParameterRef;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -14,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +16,7 @@ import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.logical.LogicalUnion;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.print.SqlPrinter;
@@ -34,6 +29,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.SubqueryRunner;
 import org.tarndb.planner.exec.subquery.SubqueryRunner.Kind;
+import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.AnyMatcher;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
@@ -42,12 +38,16 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -221,7 +221,9 @@ final class Subqueries {
             Projection withOperands = new Projection();
             withOperands.addAll(Rels.columns(left));
             List<Expr> keys = operands.stream()
-                    .map(operand -> operand instanceof ColumnRef || isConstant(operand) ? operand : withOperands.reference(operand))
+                    .map(operand -> operand instanceof ColumnRef || isConstant(operand)
+                            ? operand
+                            : withOperands.reference(operand))
                     .toList();
             Expr condition = substitute(test, keys, withOperands.size());
             return Rels.firstColumns(
@@ -230,7 +232,9 @@ final class Subqueries {
         }
         int id = definition.runner.correlationId();
         List<Expr> outerOperands = IntStream.range(outerValues, values.size())
-                .mapToObj(i -> isConstant(values.get(i)) ? values.get(i) : new CorrelationRef(id, i, values.get(i).type(), true))
+                .mapToObj(i -> isConstant(values.get(i))
+                        ? values.get(i)
+                        : new CorrelationRef(id, i, values.get(i).type(), true))
                 .toList();
         return Rels.correlate(left, Rels.filter(definition.rel, substitute(test, outerOperands, 0)), id, values, type);
     }
@@ -321,7 +325,9 @@ final class Subqueries {
                     node -> node instanceof ColumnRef column
                             && (column.index() < operands.size()
                                     ? operands.get(column.index()).nullable()
-                                    : columns.get(column.index() - operands.size()).column().nullable()));
+                                    : columns.get(column.index() - operands.size())
+                                            .column()
+                                            .nullable()));
             parts.add(nullable ? Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, part) : part);
         }
         return Logical.and(parts);

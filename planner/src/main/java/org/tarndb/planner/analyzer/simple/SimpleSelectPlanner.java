@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer.simple;
 
-import org.tarndb.planner.exec.scan.ScanOrder;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +24,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.scan.CountRows;
+import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.expr.ColumnRef;

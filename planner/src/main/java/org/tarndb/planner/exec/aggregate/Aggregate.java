@@ -1,18 +1,18 @@
 package org.tarndb.planner.exec.aggregate;
 
-import java.util.function.Supplier;
-import org.tarndb.planner.exec.sort.SortedChunks;
-import org.tarndb.planner.exec.sort.SortKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.exec.sort.SortedChunks;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
@@ -71,7 +71,8 @@ public record Aggregate(
 
     @Override
     public String describe() {
-        return "Aggregate by " + groupColumns + (groupingSets.size() == 1 ? "" : " sets " + groupingSets) + " " + calls + (presorted.isEmpty() ? "" : " presorted by " + presorted);
+        return "Aggregate by " + groupColumns + (groupingSets.size() == 1 ? "" : " sets " + groupingSets) + " " + calls
+                + (presorted.isEmpty() ? "" : " presorted by " + presorted);
     }
 
     @Override

@@ -72,7 +72,9 @@ final class GroupTable implements AutoCloseable {
         int before = keys.size();
         for (int row = 0; row < batch.size(); row++) {
             // Partitions lose the order, which matters only in a chunk of one batch.
-            if (overflow == null && memory.isExhausted() && (before > 0 || plan.presorted().isEmpty())) {
+            if (overflow == null
+                    && memory.isExhausted()
+                    && (before > 0 || plan.presorted().isEmpty())) {
                 overflow = new HashPartitions(inputTypes, context);
             }
             int position = batch.position(row);

@@ -1,12 +1,12 @@
 package org.tarndb.planner.exec.scan;
 
-import org.tarndb.planner.expr.KeyLimit;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.KeyLimit;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;

@@ -1,9 +1,9 @@
 package org.tarndb.planner.exec.scan;
 
-import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
@@ -29,7 +29,8 @@ import org.tarndb.storage.type.TypeKind;
  * @param excluded keys within these bounds that the scan skips
  * @param alternatives narrower bounds whose union the scan reads instead, or an empty list
  */
-public record KeyBounds(List<List<Point>> points, List<Interval> intervals, List<KeyBounds> excluded, List<KeyBounds> alternatives) {
+public record KeyBounds(
+        List<List<Point>> points, List<Interval> intervals, List<KeyBounds> excluded, List<KeyBounds> alternatives) {
     private static final KeyBounds ALL = new KeyBounds(List.of(), List.of());
 
     /** The ways in which the value of a {@link Point} selects keys. */

@@ -1,22 +1,22 @@
 package org.tarndb.planner.exec.scan;
 
-import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.txn.view.RowCursor;
-import org.tarndb.txn.view.TableView;
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.TableView;
 
 /** The conversion of {@link KeyBounds} to sorted, disjoint ranges of encoded keys. */
 public final class KeyRanges {
@@ -88,7 +88,8 @@ public final class KeyRanges {
     List<MergedCursor.Section> sections(KeyBounds bounds, ScanOrder order) {
         List<byte[]> prefixes = List.of(new byte[0]);
         for (int part = 0; part < order.ignoredParts(); part++) {
-            prefixes = Objects.requireNonNull(extend(prefixes, part, bounds.points().get(part)));
+            prefixes = Objects.requireNonNull(
+                    extend(prefixes, part, bounds.points().get(part)));
         }
         List<KeyRange> ranges = of(bounds);
         List<MergedCursor.Section> sections = new ArrayList<>();
@@ -96,17 +97,20 @@ public final class KeyRanges {
         for (byte[] prefix : sorted(prefixes)) {
             for (byte marker = 0; marker <= (order.movesNulls() ? AFTER_VALUES : 0); marker++) {
                 KeyRange whole = KeyRange.prefix(order.movesNulls() ? append(prefix, marker) : prefix);
-                while (first < ranges.size() && !precedes(whole.from(), ranges.get(first).to())) {
+                while (first < ranges.size()
+                        && !precedes(whole.from(), ranges.get(first).to())) {
                     first++;
                 }
                 List<KeyRange> inside = new ArrayList<>();
                 for (int i = first; i < ranges.size(); i++) {
                     KeyRange range = ranges.get(i);
-                    byte[] from = range.from() == null || precedes(range.from(), whole.from()) ? whole.from() : range.from();
+                    byte[] from =
+                            range.from() == null || precedes(range.from(), whole.from()) ? whole.from() : range.from();
                     if (!precedes(from, whole.to())) {
                         break;
                     }
-                    inside.add(new KeyRange(from, true, precedes(range.to(), whole.to()) ? range.to() : whole.to(), false));
+                    inside.add(new KeyRange(
+                            from, true, precedes(range.to(), whole.to()) ? range.to() : whole.to(), false));
                 }
                 sections.add(new MergedCursor.Section(prefix.length, order.descending() ? reversed(inside) : inside));
             }

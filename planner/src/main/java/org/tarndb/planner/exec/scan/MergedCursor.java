@@ -22,7 +22,8 @@ final class MergedCursor implements RowCursor {
     private @Nullable Source current;
 
     /** @param movesNulls whether NULLs in the first part after the prefix go to the other end */
-    MergedCursor(List<Section> sections, Function<KeyRange, RowCursor> cursors, boolean descending, boolean movesNulls) {
+    MergedCursor(
+            List<Section> sections, Function<KeyRange, RowCursor> cursors, boolean descending, boolean movesNulls) {
         Comparator<Source> order = (a, b) -> {
             int markers = movesNulls ? Byte.compare(b.key[b.start], a.key[a.start]) : 0;
             return markers != 0

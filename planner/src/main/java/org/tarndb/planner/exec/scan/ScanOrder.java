@@ -21,6 +21,6 @@ public record ScanOrder(boolean descending, int ignoredParts, boolean movesNulls
         return (descending ? " descending" : "")
                 + (ignoredParts > 0 ? " merged after part " + ignoredParts : "")
                 + (movesNulls ? " with nulls moved" : "")
-+ (groupParts > 0 ? " first of each " + groupParts : "");
+                + (groupParts > 0 ? " first of each " + groupParts : "");
     }
 }

@@ -35,7 +35,13 @@ public record TopN(
     }
 
     public static TopN of(
-            Plan input, List<SortKey> keys, int presorted, @Nullable Expr offset, Expr fetch, boolean withTies, double estimatedRows) {
+            Plan input,
+            List<SortKey> keys,
+            int presorted,
+            @Nullable Expr offset,
+            Expr fetch,
+            boolean withTies,
+            double estimatedRows) {
         return new TopN(
                 input,
                 keys,

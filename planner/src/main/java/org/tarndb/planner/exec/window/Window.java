@@ -20,7 +20,8 @@ import org.tarndb.storage.type.SqlType;
  *
  * @param presorted whether the input is already grouped by partition and ordered. Otherwise the node sorts it.
  */
-public record Window(Plan input, List<Integer> partition, List<SortKey> order, List<WindowCall> calls, boolean presorted)
+public record Window(
+        Plan input, List<Integer> partition, List<SortKey> order, List<WindowCall> calls, boolean presorted)
         implements Plan.Unary {
     public Window {
         partition = List.copyOf(partition);
@@ -34,13 +35,15 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
 
     /** Returns whether a row's results depend on nothing beyond the next row and that row's peers. */
     public boolean isIncremental() {
-        return calls.stream().allMatch(call -> !call.ignoreNulls() && switch (call.function()) {
-            case ROW_NUMBER, RANK, DENSE_RANK -> true;
-            case PERCENT_RANK, CUME_DIST, NTILE -> false;
-            case LAG, LEAD -> call.arguments().size() == 1;
-            case FIRST_VALUE, LAST_VALUE, NTH_VALUE, AGGREGATE ->
-                call.frame().end().kind() == WindowFrame.BoundKind.CURRENT_ROW;
-        });
+        return calls.stream()
+                .allMatch(call -> !call.ignoreNulls()
+                        && switch (call.function()) {
+                            case ROW_NUMBER, RANK, DENSE_RANK -> true;
+                            case PERCENT_RANK, CUME_DIST, NTILE -> false;
+                            case LAG, LEAD -> call.arguments().size() == 1;
+                            case FIRST_VALUE, LAST_VALUE, NTH_VALUE, AGGREGATE ->
+                                call.frame().end().kind() == WindowFrame.BoundKind.CURRENT_ROW;
+                        });
     }
 
     @Override
@@ -85,8 +88,9 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
             List<SortKey> keys = new ArrayList<>(SortKey.grouping(plan.partition));
             keys.addAll(plan.order);
             Operator input = plan.input.open(context);
-            Operator rows =
-                    keys.isEmpty() || plan.presorted ? input : new ExternalSort(plan.input.outputTypes(), keys, context).sort(input);
+            Operator rows = keys.isEmpty() || plan.presorted
+                    ? input
+                    : new ExternalSort(plan.input.outputTypes(), keys, context).sort(input);
             this.sorted = new BatchCursor(rows.map(batch -> batch.withColumn(new LongVector(batch.positions()))));
         }
 

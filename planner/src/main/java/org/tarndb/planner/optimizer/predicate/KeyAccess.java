@@ -1,12 +1,12 @@
 package org.tarndb.planner.optimizer.predicate;
 
-import org.tarndb.planner.exec.scan.ScanOrder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyLookup;
+import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
@@ -51,7 +51,8 @@ public record KeyAccess(
 
     /** Returns the number of leading key parts for which the bounds list the values. */
     public int listedParts() {
-        return (int) bounds.stream().takeWhile(bound -> !bound.points().isEmpty()).count();
+        return (int)
+                bounds.stream().takeWhile(bound -> !bound.points().isEmpty()).count();
     }
 
     public boolean isSkipScan() {

@@ -1,9 +1,9 @@
 package org.tarndb.planner.optimizer.predicate;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyBounds.Match;
@@ -52,8 +52,8 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         return Stream.concat(
                 points.stream().map(Point::value),
                 intervals.stream()
-                        .flatMap(interval -> Stream.concat(
-                                Stream.ofNullable(interval.lower), Stream.ofNullable(interval.upper))));
+                        .flatMap(interval ->
+                                Stream.concat(Stream.ofNullable(interval.lower), Stream.ofNullable(interval.upper))));
     }
 
     public boolean isPoint() {

@@ -1,15 +1,11 @@
 package org.tarndb.planner.optimizer.predicate;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.Map;
-import java.util.function.Function;
-import org.tarndb.planner.function.ConstantContext;
-import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.planner.expr.NormalForm;
-import org.tarndb.planner.expr.KeyLimit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyBounds.Match;
@@ -17,12 +13,15 @@ import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.KeyLimit;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.planner.function.pattern.LikePattern;
 import org.tarndb.planner.optimizer.predicate.Sargable.Interval;
 import org.tarndb.planner.optimizer.predicate.Sargable.Point;
 import org.tarndb.storage.type.Casts;
@@ -323,23 +322,28 @@ final class SargableMatcher {
     /** Matches a pattern that accepts only one string, such as the {@code ~ '^(name)$'} that psql sends. */
     private @Nullable Sargable onlyMatch(Call call) {
         Pattern form = EXACT_PATTERNS.get(call.function().sqlName());
-        Target target = form == null || call.arguments().size() != 2 ? null : target(call.arguments().get(0));
+        Target target = form == null || call.arguments().size() != 2
+                ? null
+                : target(call.arguments().get(0));
         if (form == null
                 || target == null
                 || target.type.kind() == TypeKind.CHAR
                 || !target.accepts(SqlType.TEXT)
-                || !(NormalForm.of(call.arguments().get(1)) instanceof Literal literal && literal.value() instanceof String text)) {
+                || !(NormalForm.of(call.arguments().get(1)) instanceof Literal literal
+                        && literal.value() instanceof String text)) {
             return null;
         }
         Matcher exact = form.matcher(text);
         return exact.matches()
                 ? new Sargable(
-                        target.term, List.of(new Point(new Literal(SqlType.TEXT, exact.group(1)), Match.EQUAL)), List.of(), false)
+                        target.term,
+                        List.of(new Point(new Literal(SqlType.TEXT, exact.group(1)), Match.EQUAL)),
+                        List.of(),
+                        false)
                 : null;
     }
 
     private static Literal fold(Expr limit) {
         return new Literal(limit.type(), ExprCompiler.compile(limit).value(ConstantContext.INSTANCE));
     }
-
 }

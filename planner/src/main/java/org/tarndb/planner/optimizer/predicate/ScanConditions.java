@@ -1,13 +1,12 @@
 package org.tarndb.planner.optimizer.predicate;
 
-import java.util.stream.Collectors;
-import java.util.Objects;
-import java.util.IdentityHashMap;
-import java.util.Collections;
-import java.util.Set;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
@@ -98,7 +97,8 @@ public final class ScanConditions {
      * operand narrows the search.
      */
     private @Nullable KeyAccess split(KeyAccess plain, Condition or, List<Expr> operands) {
-        List<Condition> others = conditions.stream().filter(other -> other != or).toList();
+        List<Condition> others =
+                conditions.stream().filter(other -> other != or).toList();
         List<KeyAccess> alternatives = new ArrayList<>();
         Set<Expr> residual = Collections.newSetFromMap(new IdentityHashMap<>());
         Set<Expr> unused = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -109,7 +109,9 @@ public final class ScanConditions {
             ScanConditions own = of(Exprs.conjuncts(operand), terms);
             KeyAccess alternative = new ScanConditions(concat(others, own.conditions), terms)
                     .access(plain.table(), plain.index(), own.conditions);
-            seeks += alternative.bounds().stream().mapToLong(ScanConditions::seeks).reduce(1, (a, b) -> a * b);
+            seeks += alternative.bounds().stream()
+                    .mapToLong(ScanConditions::seeks)
+                    .reduce(1, (a, b) -> a * b);
             if (alternative.unused().containsAll(own.conjuncts()) || seeks > MAX_COMBINATIONS) {
                 return null;
             }

@@ -1,12 +1,11 @@
 package org.tarndb.planner.optimizer.predicate;
 
-import java.util.Collections;
-import java.util.Set;
-import org.tarndb.storage.catalog.IndexColumn;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.ColumnRef;
@@ -15,6 +14,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
@@ -164,5 +164,4 @@ public final class TableTerms {
         List<Expr> existing = predicates.get(index.id());
         return existing == null && index.shape().predicate() == null ? List.of() : existing;
     }
-
 }

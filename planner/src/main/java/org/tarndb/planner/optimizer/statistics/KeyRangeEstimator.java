@@ -39,7 +39,9 @@ public final class KeyRangeEstimator {
         }
         KeyBounds bounds = access.keyBounds();
         return statistics.observe(
-                table, access.withoutConditions(), (view, values) -> {
+                table,
+                access.withoutConditions(),
+                (view, values) -> {
                     List<KeyRange> ranges = new KeyRanges(view, index, values).of(bounds);
                     return count(view, index, ranges);
                 },

@@ -1,11 +1,5 @@
 package org.tarndb.planner.optimizer.statistics;
 
-import org.tarndb.planner.exec.aggregate.Aggregate;
-import org.tarndb.planner.exec.setop.UnionAll;
-import org.tarndb.planner.exec.scan.TableScan;
-import org.tarndb.planner.exec.sort.Limit;
-import org.tarndb.planner.exec.Project;
-import org.tarndb.planner.exec.Plan;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +10,12 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.aggregate.Aggregate;
+import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.setop.UnionAll;
+import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
@@ -109,7 +109,8 @@ public final class PlanGuards {
         if (plan instanceof Limit limit) {
             return readsOnlyItsResult(limit.input(), limit.fetch() != null);
         }
-        boolean isTotal = plan instanceof Aggregate total && total.groupColumns().isEmpty() && !limited;
+        boolean isTotal =
+                plan instanceof Aggregate total && total.groupColumns().isEmpty() && !limited;
         return (plan instanceof Project || plan instanceof UnionAll || isTotal)
                 && plan.inputs().stream().allMatch(input -> readsOnlyItsResult(input, limited));
     }
@@ -146,13 +147,13 @@ public final class PlanGuards {
     /** Returns whether an expression can be evaluated before the statement runs, cheaply and without any effect. */
     public static boolean isObservable(Expr expr) {
         return !Exprs.contains(
-                expr,
-                node -> node instanceof ColumnRef
-                        || node instanceof CorrelationRef
-                        || node instanceof Subquery
-                        || node instanceof DomainCheck
-                        || (node instanceof Call call
-                                && call.function().input().compareTo(Function.Input.CLOCK) > 0))
+                        expr,
+                        node -> node instanceof ColumnRef
+                                || node instanceof CorrelationRef
+                                || node instanceof Subquery
+                                || node instanceof DomainCheck
+                                || (node instanceof Call call
+                                        && call.function().input().compareTo(Function.Input.CLOCK) > 0))
                 && !Exprs.isVolatile(expr);
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.optimizer.statistics;
 
-import org.tarndb.planner.algebra.VirtualTable;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -28,7 +27,7 @@ import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.algebra.SnapshotRelation;
-import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -166,8 +165,7 @@ public final class RowEstimator {
     /** Estimates the number of distinct values of a field, or returns {@code fallback} if no index provides statistics. */
     double distinct(RelNode rel, int field, double fallback) {
         Origin origin = origin(rel, field);
-        OptionalDouble base =
-                origin == null ? OptionalDouble.empty() : indexedValues(origin);
+        OptionalDouble base = origin == null ? OptionalDouble.empty() : indexedValues(origin);
         return base.isPresent() ? Math.min(base.getAsDouble(), Math.max(1, rows(rel))) : fallback;
     }
 
@@ -177,9 +175,7 @@ public final class RowEstimator {
             return distinct(rel, field.getIndex(), fallback);
         }
         Origin origin = expressionOrigin(rel, expression);
-        return origin == null
-                ? fallback
-                : indexedValues(origin).orElse(fallback);
+        return origin == null ? fallback : indexedValues(origin).orElse(fallback);
     }
 
     /** Returns the number of distinct values according to an index, or to the declaration of a system view. */

@@ -1,14 +1,11 @@
 package org.tarndb.planner.optimizer.statistics;
 
-import org.apache.calcite.plan.RelOptUtil;
-import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.optimizer.predicate.KeyAccess;
-import java.util.Comparator;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexCall;
@@ -19,13 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.expr.Call;
-import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
-import org.tarndb.planner.optimizer.predicate.Sargable;
-import org.tarndb.planner.optimizer.predicate.TableTerms;
-import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.storage.catalog.TableDef;
 
 /** Selectivity estimation. Conditions are assumed to be statistically independent. */
@@ -61,7 +56,8 @@ final class Selectivity {
                     .mapToDouble(conjunct -> withoutIndex(scan, conjunct))
                     .reduce(1, (a, b) -> a * b);
         }
-        double fraction = Math.min(1, new KeyRangeEstimator(statistics).rows(best) / Math.max(1, statistics.rows(table)));
+        double fraction =
+                Math.min(1, new KeyRangeEstimator(statistics).rows(best) / Math.max(1, statistics.rows(table)));
         return best.unused().isEmpty() || best.isUniqueLookup()
                 ? fraction
                 : fraction * ofScan(scan, table, Rexes.toRex(Logical.and(best.unused())));
@@ -172,9 +168,7 @@ final class Selectivity {
         }
         /** Returns the number of distinct values according to an index, or 0 if there is none. */
         double indexedValues() {
-            return origin == null
-                    ? 0
-                    : estimator.indexedValues(origin).orElse(0);
+            return origin == null ? 0 : estimator.indexedValues(origin).orElse(0);
         }
 
         double sampledValues() {

@@ -195,7 +195,12 @@ public final class TableStatistics {
             ToDoubleBiFunction<TableView, EvaluationContext> count,
             DoubleSupplier fallback) {
         if (current.catalog().table(table.id()) != table) {
-            return guards.estimate(key, PlanGuards.Kind.ROWS, false, (view, values) -> count.applyAsDouble(view(table), values), fallback);
+            return guards.estimate(
+                    key,
+                    PlanGuards.Kind.ROWS,
+                    false,
+                    (view, values) -> count.applyAsDouble(view(table), values),
+                    fallback);
         }
         return guards.estimate(
                 key,

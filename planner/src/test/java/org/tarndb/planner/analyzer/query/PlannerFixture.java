@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.optimizer.AccessPaths;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.session.DefaultSession;
 import org.tarndb.planner.session.SqlEngine;
 import org.tarndb.planner.system.InformationSchema;
@@ -86,7 +86,13 @@ final class PlannerFixture implements AutoCloseable {
                 new ParameterTypes(parameterTypes),
                 Cancellation.never());
         QueryPlanner planner = new QueryCompilation(
-                context, new PlanContext(session.view(), PlanRunner.CURRENT, () -> systemViews, access, PlanGuards.withoutValues(session.view())));
+                context,
+                new PlanContext(
+                        session.view(),
+                        PlanRunner.CURRENT,
+                        () -> systemViews,
+                        access,
+                        PlanGuards.withoutValues(session.view())));
         PlannedQuery planned = statement instanceof Query query
                 ? planner.plan(query)
                 : new PlannedQuery(

@@ -136,7 +136,15 @@ class ScanTest {
     private void assertAgree(TableDef table, KeyBounds bounds, Expr condition) {
         List<List<@Nullable Object>> expected = run(Filter.of(scan(table), condition, 1));
         for (boolean backwards : new boolean[] {false, true}) {
-            Plan plan = new TableScan(table, index(table), false, ALL_COLUMNS, bounds, backwards ? ScanOrder.BACKWARD : ScanOrder.FORWARD, null, 1);
+            Plan plan = new TableScan(
+                    table,
+                    index(table),
+                    false,
+                    ALL_COLUMNS,
+                    bounds,
+                    backwards ? ScanOrder.BACKWARD : ScanOrder.FORWARD,
+                    null,
+                    1);
             List<List<@Nullable Object>> actual = run(plan);
             String description = condition + (backwards ? " backwards" : "");
             assertEquals(PlanRunner.sorted(expected), PlanRunner.sorted(actual), description);
@@ -337,7 +345,14 @@ class ScanTest {
         TableDef table = table(SqlType.INTEGER, false, false, values);
         Expr condition = compare(Intrinsic.EQUAL, SqlType.INTEGER, new Literal(SqlType.INTEGER, 3L));
         Plan filtered = new TableScan(
-                table, null, false, ALL_COLUMNS, KeyBounds.all(), ScanOrder.FORWARD, ExprCompiler.compile(condition), 1);
+                table,
+                null,
+                false,
+                ALL_COLUMNS,
+                KeyBounds.all(),
+                ScanOrder.FORWARD,
+                ExprCompiler.compile(condition),
+                1);
         assertEquals(run(Filter.of(scan(table), condition, 1)), run(filtered));
         assertEquals(300, run(filtered).size());
     }
@@ -357,7 +372,8 @@ class ScanTest {
     void rowPseudocolumnSharesStoredArray() {
         TableDef table = table(SqlType.INTEGER, false, false, values(10L));
         List<Integer> columns = List.of(TableColumns.KEY, TableColumns.ROW, 1);
-        List<@Nullable Object> row = run(new TableScan(table, null, false, columns, KeyBounds.all(), ScanOrder.FORWARD, null, 1))
+        List<@Nullable Object> row = run(new TableScan(
+                        table, null, false, columns, KeyBounds.all(), ScanOrder.FORWARD, null, 1))
                 .get(0);
         byte[] key = (byte[]) Objects.requireNonNull(row.get(0));
         assertSame(database.confirmed().table(table).get(key), row.get(1));
