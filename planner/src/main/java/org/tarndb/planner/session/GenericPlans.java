@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.exec.scan.VirtualScan;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.ZoneOffset;
@@ -14,6 +13,7 @@ import org.tarndb.parser.StatementShape;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
@@ -119,7 +119,8 @@ final class GenericPlans {
         }
         try {
             return switch (type.kind()) {
-                case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP -> Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
+                case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP ->
+                    Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
                 default -> null;
             };
         } catch (TarnException e) {

@@ -18,6 +18,7 @@ import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.ParsedStatement;
@@ -247,13 +248,15 @@ public final class SqlEngine implements AutoCloseable {
         try {
             PrivilegeCollector privileges = new PrivilegeCollector();
             PlanGuards guards = new PlanGuards(view, context);
+            StatementPlan plan =
+                    new StatementPlanner(session, parsed, view, context, privileges, guards).plan(parsed.statement());
             return PlannedStatement.of(
-                    new StatementPlanner(session, parsed, view, context, privileges, guards).plan(parsed.statement()),
+                    plan,
                     context.parameterTargets(),
                     view,
                     context.snapshotSources(),
                     privileges.result(),
-                    guards.toList(),
+                    guards.neededBy(plan.operators()),
                     variants);
         } catch (StackOverflowError e) {
             // The nesting limits assume a thread stack of the default size. Planning changes no shared state.
