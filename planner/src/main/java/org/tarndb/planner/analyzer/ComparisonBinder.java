@@ -41,6 +41,8 @@ final class ComparisonBinder {
     /** The size above which an operand is not copied. Nested copies would otherwise grow exponentially. */
     private static final int MAX_COPIED_NODES = 200;
 
+    private static final int MAX_SHORT_LIST = 100;
+
     private final ExpressionBinder binder;
     private final BindContext context;
 
@@ -183,11 +185,17 @@ final class ComparisonBinder {
             all.replaceAll(value ->
                     Exprs.usesColumns(value) ? value : context.coercer().coerce(value, SqlType.REAL));
         }
+        if (all.get(0).type().kind().isDateTime()
+                && Exprs.types(all).stream().anyMatch(type -> type.kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE)) {
+            // Two local times can denote the same instant.
+            all.replaceAll(value ->
+                    Exprs.usesColumns(value) ? value : context.coercer().coerce(value, SqlType.TIMESTAMP_TZ));
+        }
         List<Expr> values = context.coercer().matchOids(all);
         return reuse(values.get(0), operand -> new InSet(operand, values.subList(1, values.size())));
     }
 
-    /** Binds {@code (a, b) IN ((1, 2), (3, 4))}, adding the implied {@code a IN (1, 3)} so that an index can be used. */
+    /** Binds {@code (a, b) IN ((1, 2), (3, 4))}, adding the implied {@code a IN (1, 3)} to a long list, which is faster to test. */
     private Expr rowIn(InList node) {
         List<Expr> operand = fields(node.operand());
         BindContext.checkLimit(
@@ -199,7 +207,8 @@ final class ComparisonBinder {
             alternatives.add(Logical.and(pairs));
             leading.add(pairs.get(0).arguments().get(1));
         }
-        boolean searchable = operand.get(0) instanceof ColumnRef
+        boolean searchable = leading.size() > MAX_SHORT_LIST
+                && operand.get(0) instanceof ColumnRef
                 && leading.stream().allMatch(value -> value instanceof Literal || value instanceof ParameterRef);
         return searchable
                 ? Logical.and(List.of(new InSet(operand.get(0), leading), Logical.or(alternatives)))

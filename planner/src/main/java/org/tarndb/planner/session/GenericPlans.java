@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.exec.scan.VirtualScan;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.ZoneOffset;
@@ -9,10 +8,12 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.StatementShape;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
@@ -34,6 +35,7 @@ final class GenericPlans {
     private static final int REQUIRED_MATCHES = 2;
     /** The number of statements to skip before a rejected generic plan is considered again. */
     private static final int RETRY_INTERVAL = 100;
+
     private record Key(SearchPath path, String text, List<@Nullable SqlType> types) {}
 
     /** @param matches the number of custom plans that matched, or the negated number of statements to skip */
@@ -48,9 +50,10 @@ final class GenericPlans {
 
     /** Prepares a statement whose text is not in the plan cache. */
     DefaultPreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
-        StatementShape shape = StatementShape.of(sql);
+        SqlTokens tokens = new SqlTokens(sql);
+        StatementShape shape = StatementShape.of(tokens);
         if (shape == null) {
-            return session.preparer().prepareCustom(sql, cancellation);
+            return session.preparer().prepareCustom(tokens, cancellation);
         }
         Key key = new Key(
                 session.searchPath(),
@@ -62,8 +65,9 @@ final class GenericPlans {
             session.engine().countPlanHit();
             return instance;
         }
-        DefaultPreparedSql custom = session.preparer().prepareCustom(sql, cancellation);
-        candidates.put(key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape.values(), cancellation));
+        DefaultPreparedSql custom = session.preparer().prepareCustom(tokens, cancellation);
+        candidates.put(
+                key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape.values(), cancellation));
         return custom;
     }
 
@@ -115,7 +119,8 @@ final class GenericPlans {
         }
         try {
             return switch (type.kind()) {
-                case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP -> Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
+                case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP ->
+                    Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
                 default -> null;
             };
         } catch (TarnException e) {
@@ -128,7 +133,8 @@ final class GenericPlans {
         if (candidate.matches() < 0) {
             return skipping(-candidate.matches() - 1);
         }
-        if (!custom.planned().asOfNodes().isEmpty() || !custom.planned().snapshotSources().isEmpty()) {
+        if (!custom.planned().asOfNodes().isEmpty()
+                || !custom.planned().snapshotSources().isEmpty()) {
             return skipping(RETRY_INTERVAL);
         }
         SqlEngine engine = custom.session().engine();

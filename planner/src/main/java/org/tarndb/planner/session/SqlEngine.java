@@ -1,7 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.prepare.PlanVariants;
-import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
@@ -19,9 +18,12 @@ import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
+import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.security.ErrorRedaction;
@@ -197,11 +199,15 @@ public final class SqlEngine implements AutoCloseable {
     /** Returns the cache entry for a statement, parsing it on a miss. */
     ParsedStatement parse(String sql, SearchPath searchPath, Cancellation cancellation) {
         ParsedStatement cached = cache.get(searchPath, sql, List.of());
-        if (cached != null) {
-            return cached;
-        }
+        return cached != null ? cached : parse(new SqlTokens(sql), searchPath, cancellation);
+    }
+
+    /** Parses a statement that is not in the cache, and returns its new entry. */
+    ParsedStatement parse(SqlTokens tokens, SearchPath searchPath, Cancellation cancellation) {
+        String sql = tokens.text();
         try {
-            return cache.add(new ParsedStatement(sql, searchPath, parser.parse(sql, cancellation::throwIfCancelled)));
+            return cache.add(
+                    new ParsedStatement(sql, searchPath, parser.parse(tokens, cancellation::throwIfCancelled)));
         } catch (ParseException e) {
             throw ErrorRedaction.withoutPassword(StatementErrors.from(e), sql);
         }
@@ -242,13 +248,15 @@ public final class SqlEngine implements AutoCloseable {
         try {
             PrivilegeCollector privileges = new PrivilegeCollector();
             PlanGuards guards = new PlanGuards(view, context);
+            StatementPlan plan =
+                    new StatementPlanner(session, parsed, view, context, privileges, guards).plan(parsed.statement());
             return PlannedStatement.of(
-                    new StatementPlanner(session, parsed, view, context, privileges, guards).plan(parsed.statement()),
+                    plan,
                     context.parameterTargets(),
                     view,
                     context.snapshotSources(),
                     privileges.result(),
-                    guards.toList(),
+                    guards.neededBy(plan.operators()),
                     variants);
         } catch (StackOverflowError e) {
             // The nesting limits assume a thread stack of the default size. Planning changes no shared state.

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -80,7 +79,7 @@ public record TableScan(
     }
 
     @Override
-    public Operator createOperator(ExecutionContext context) {
+    public ScanOperator createOperator(ExecutionContext context) {
         TableView view = context.table(table);
         KeyRanges keys = new KeyRanges(view, index, context);
         List<KeyRange> ranges = order.merges() ? List.of(KeyRange.all()) : keys.of(bounds);

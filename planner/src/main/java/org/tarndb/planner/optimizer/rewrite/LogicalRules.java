@@ -25,8 +25,11 @@ import org.apache.calcite.rel.rules.FilterSortTransposeRule;
 import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rel.rules.ProjectRemoveRule;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.OperatorRel;
@@ -62,7 +65,9 @@ public final class LogicalRules {
             toRule(FilterCorrelateRule.Config.DEFAULT),
             toRule(ProjectMergeRule.Config.DEFAULT),
             toRule(ProjectRemoveRule.Config.DEFAULT),
-            toRule(JoinPushExpressionsRule.Config.DEFAULT));
+            toRule(JoinPushExpressionsRule.Config.DEFAULT.withOperandSupplier(operand -> operand.operand(Join.class)
+                    .predicate(LogicalRules::hasExpressions)
+                    .anyInputs())));
 
     private final Cancellation cancellation;
     /** The result for each visited node. A node to which no rule applies is its own result. */
@@ -74,6 +79,13 @@ public final class LogicalRules {
 
     private static RelOptRule toRule(RelRule.Config rule) {
         return rule.withRelBuilderFactory(Rels.FACTORY).toRule();
+    }
+
+    /** Returns whether a join does more than compare columns. Calcite's rule would copy any join to find that out. */
+    private static boolean hasExpressions(Join join) {
+        return !RelOptUtil.conjunctions(join.getCondition()).stream()
+                .allMatch(conjunct -> conjunct.isA(SqlKind.EQUALS)
+                        && ((RexCall) conjunct).getOperands().stream().allMatch(RexInputRef.class::isInstance));
     }
 
     /** Applies the rules from the root downward until none changes the tree. Skips the results of earlier calls. */

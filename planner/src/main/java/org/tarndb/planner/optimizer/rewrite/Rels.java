@@ -1,8 +1,5 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import org.tarndb.planner.algebra.VirtualTable;
-import org.apache.calcite.rel.core.TableScan;
-import org.tarndb.planner.algebra.CatalogTable;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,23 +11,26 @@ import java.util.stream.IntStream;
 import org.apache.calcite.plan.Contexts;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptPlanner;
+import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.RelFactories;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
 import org.apache.calcite.rel.metadata.ProxyingMetadataHandlerProvider;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -40,10 +40,12 @@ import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OpaqueAggregate;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.algebra.TypeMapping;
+import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.AnyElement;
@@ -151,7 +153,7 @@ public final class Rels {
     }
 
     public static RelNode join(RelNode left, RelNode right, RexNode condition, JoinRelType type) {
-        return LogicalJoin.create(left, right, List.of(), condition, Set.of(), type);
+        return new JoinRel(left, right, condition, type);
     }
 
     /**
@@ -254,7 +256,7 @@ public final class Rels {
         if (rel instanceof LogicalProject project) {
             return !project.getProjects().stream().allMatch(RexUtil::isDeterministic);
         }
-        if (rel instanceof LogicalJoin join) {
+        if (rel instanceof Join join) {
             return !RexUtil.isDeterministic(join.getCondition());
         }
         return rel instanceof LogicalFilter filter && !RexUtil.isDeterministic(filter.getCondition());
@@ -280,7 +282,9 @@ public final class Rels {
             return false;
         }
         VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
-        return view == null ? scan.getTable().unwrap(CatalogTable.class) != null : !view.keys().isEmpty();
+        return view == null
+                ? scan.getTable().unwrap(CatalogTable.class) != null
+                : !view.keys().isEmpty();
     }
 
     /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
@@ -329,5 +333,35 @@ public final class Rels {
         return rel instanceof LogicalAggregate aggregate
                 ? aggregate.getGroupSet().isEmpty()
                 : rel instanceof LogicalProject project && hasOneRow(project.getInput());
+    }
+
+    /** A join whose row type is cheap to derive. Calcite's own derivation searches for a unique name for each field. */
+    private static final class JoinRel extends Join {
+        JoinRel(RelNode left, RelNode right, RexNode condition, JoinRelType type) {
+            super(left.getCluster(), left.getCluster().traitSet(), List.of(), left, right, condition, Set.of(), type);
+        }
+
+        @Override
+        public Join copy(
+                RelTraitSet traits, RexNode condition, RelNode left, RelNode right, JoinRelType type, boolean done) {
+            return new JoinRel(left, right, condition, type);
+        }
+
+        @Override
+        protected RelDataType deriveRowType() {
+            return joinType.projectsRight()
+                    ? TypeMapping.concat(left.getRowType(), right.getRowType())
+                    : left.getRowType();
+        }
+
+        @Override
+        public boolean deepEquals(@Nullable Object other) {
+            return deepEquals0(other);
+        }
+
+        @Override
+        public int deepHashCode() {
+            return deepHashCode0();
+        }
     }
 }
