@@ -1,6 +1,5 @@
 package org.tarndb.txn;
 
-import org.tarndb.storage.store.SortedStore;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -19,6 +18,7 @@ import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -382,9 +382,14 @@ public final class RowWriter {
 
     /** Returns true if the view's row is certainly the newest committed one, which saves reading it from a run again. */
     private boolean isUnchangedInTip(TableDef table, byte[] key) {
-        SortedStore newest = transaction.changes().writeSet().baseIn(statement.tip(), table.id()).rows();
+        SortedStore newest = transaction
+                .changes()
+                .writeSet()
+                .baseIn(statement.tip(), table.id())
+                .rows();
         return newest.hasRuns()
-                && newest.sharesEntry(view.writeSet().baseIn(view.version(), table.id()).rows(), key)
+                && newest.sharesEntry(
+                        view.writeSet().baseIn(view.version(), table.id()).rows(), key)
                 && view.writeSet().changesOf(table.id()).get(key) == null;
     }
 
@@ -641,7 +646,9 @@ public final class RowWriter {
      */
     public void setConstraints(@Nullable List<ForeignKeyDef> keys, boolean deferred) {
         ConstraintModes before = transaction.constraintModes();
-        ConstraintModes after = keys == null ? before.withAll(deferred, transaction.changes()) : before.with(keys, deferred, transaction.changes());
+        ConstraintModes after = keys == null
+                ? before.withAll(deferred, transaction.changes())
+                : before.with(keys, deferred, transaction.changes());
         if (!deferred) {
             checkConstraints(key -> before.isDeferred(key) && !after.isDeferred(key));
         }

@@ -354,7 +354,9 @@ public final class StoreMaintenance implements AutoCloseable {
     }
 
     private static boolean hasDroppedColumns(NamedStore named) {
-        return named.index() == null && named.columnId() == null && named.table().layout().hasDroppedColumns();
+        return named.index() == null
+                && named.columnId() == null
+                && named.table().layout().hasDroppedColumns();
     }
 
     private static double droppedFraction(NamedStore named, SortedStore onDisk) {

@@ -1,7 +1,5 @@
 package org.tarndb.txn.constraint;
 
-import org.tarndb.txn.commit.Changes;
-import org.tarndb.storage.tree.DiffCursor;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,9 +16,11 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.constraint.ReferentialActions.KeyRemoval;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
@@ -278,7 +278,8 @@ public final class ForeignKeyEnforcer {
         removed.drain((unused, key) -> checks.requireUnreferenced(mapping, key, false));
     }
 
-    private void collect(Catalog catalog, TableDef table, WriteSet writeSet, Predicate<ForeignKeyDef> filter, boolean skipsChecked) {
+    private void collect(
+            Catalog catalog, TableDef table, WriteSet writeSet, Predicate<ForeignKeyDef> filter, boolean skipsChecked) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
             if (filter.test(foreignKey)) {
                 ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
@@ -312,7 +313,8 @@ public final class ForeignKeyEnforcer {
         if (checked == null
                 || !mapping.key().isActive()
                 || checked.catalogChanges().size() != changes.catalogChanges().size()
-                || checked.writeSet().baseIn(tip, table.id()) != changes.writeSet().baseIn(tip, table.id())) {
+                || checked.writeSet().baseIn(tip, table.id())
+                        != changes.writeSet().baseIn(tip, table.id())) {
             return false;
         }
         DiffCursor<byte[]> rows = changes.writeSet()

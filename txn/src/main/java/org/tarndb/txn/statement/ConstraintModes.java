@@ -1,12 +1,12 @@
 package org.tarndb.txn.statement;
 
-import org.tarndb.txn.commit.Changes;
 import java.lang.ref.SoftReference;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.txn.commit.Changes;
 
 /** A transaction's SET CONSTRAINTS state (ISO/IEC 9075-2, subclause 19.4). Immutable. */
 public final class ConstraintModes {
