@@ -397,3 +397,14 @@ b: WITH u AS (UPDATE t SET n = n + 1 WHERE EXISTS (SELECT FROM g WHERE g.id = k 
 --> b waits
 a: COMMIT
 --> b: [[1], [2], [3]]
+
+-- A condition above a locking subquery limits the locked rows, and applies to the changed row too.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0), (3, 1)
+--> a: 3
+a: BEGIN; UPDATE t SET n = 1 WHERE id = 1
+--> a: 1
+b: BEGIN; SELECT id FROM (SELECT * FROM t ORDER BY id FOR UPDATE) s WHERE n = 0
+--> b waits
+a: UPDATE t SET n = 0 WHERE id = 3; COMMIT
+--> b: [[2]]
+b: COMMIT

@@ -14,6 +14,12 @@ import org.tarndb.storage.type.TypeKind;
 
 /** {@code CAST(operand AS type)}, with the semantics of {@link org.tarndb.storage.type.Casts#cast}. */
 public record CastExpr(Expr operand, SqlType type) implements Expr {
+    /** Returns whether the cast only relabels a value or widens an integer, and so cannot fail. */
+    public boolean preservesValues() {
+        boolean widens = type.equals(SqlType.NUMERIC) || type.equals(SqlType.BIGINT);
+        return Casts.isIdentity(operand.type(), type) || (operand.type().kind().isInteger() && widens);
+    }
+
     @Override
     public boolean nullable() {
         // A JSON null becomes SQL NULL when it is cast to a number or a boolean.

@@ -179,7 +179,7 @@ final class LookupPlanner {
                 || 2 * planner.projections().plan(rel, RequiredProperties.NONE).cost() < all.cost()) {
             return plain;
         }
-        double rows = Math.max(1, all.rows() / planner.estimator().sampledDistinct(source, columns.get(0)));
+        double rows = Math.max(1, all.rows() / planner.estimator().sampledDistinct(source, columns.get(0), all.rows()));
         List<Integer> keys = columns.stream().map(used::indexOf).toList();
         RelNode lookup = new OperatorRel(
                 rel.getCluster(),

@@ -140,7 +140,7 @@ public final class LogicalRules {
         for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
             boolean movable = !operator.partition().isEmpty()
                     && operator.partition().contains(Rexes.inputFields(List.of(conjunct)))
-                    && !Exprs.contains(Rexes.toExpr(conjunct), Subquery.class::isInstance);
+                    && !Exprs.contains(Rexes.toExpr(conjunct), part -> part instanceof Subquery && Exprs.usesColumns(part));
             (movable ? below : above).add(conjunct);
         }
         if (below.isEmpty()) {

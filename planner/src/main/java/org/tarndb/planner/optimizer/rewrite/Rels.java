@@ -285,9 +285,7 @@ public final class Rels {
 
     static boolean nodeCanFail(Expr node) {
         if (node instanceof CastExpr cast) {
-            SqlType from = cast.operand().type();
-            boolean widens = cast.type().equals(SqlType.NUMERIC) || cast.type().equals(SqlType.BIGINT);
-            return !Casts.isIdentity(from, cast.type()) && !(from.kind().isInteger() && widens);
+            return !cast.preservesValues();
         }
         if (!(node instanceof Call call)) {
             return node instanceof Subquery

@@ -1,5 +1,7 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import org.apache.calcite.rex.RexCall;
+import org.tarndb.planner.expr.CastExpr;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -177,10 +179,9 @@ public final class RowEstimator {
                 : statistics.distinctValues(origin.table, origin.term).orElse(fallback);
     }
 
-    /** Estimates the number of distinct values of a field from a sample of its table. */
-    public double sampledDistinct(RelNode rel, int field) {
+    /** Estimates the number of distinct values of a field from a sample of its table, or returns {@code fallback}. */
+    public double sampledDistinct(RelNode rel, int field, double fallback) {
         Origin origin = origin(rel, field);
-        double fallback = distinct(rel, field);
         return origin == null
                 ? fallback
                 : statistics.sampleDistinctValues(origin.table, origin.term).orElse(fallback);
@@ -220,6 +221,11 @@ public final class RowEstimator {
         }
         if (rel instanceof Project project) {
             RexNode expression = project.getProjects().get(field);
+            if (expression instanceof RexCall call
+                    && Rexes.toExpr(call) instanceof CastExpr cast
+                    && cast.preservesValues()) {
+                expression = call.getOperands().get(0);
+            }
             return expression instanceof RexInputRef input
                     ? origin(project.getInput(), input.getIndex())
                     : expressionOrigin(project.getInput(), expression);

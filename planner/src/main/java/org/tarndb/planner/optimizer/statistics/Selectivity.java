@@ -97,29 +97,39 @@ final class Selectivity {
 
             case IS_NULL -> IS_NULL;
             case IS_NOT_NULL -> 1 - IS_NULL;
-            default -> ofOpaque(Rexes.toExpr(condition));
+            default -> ofOpaque(rel, Rexes.toExpr(condition));
         };
     }
 
-    private static double ofOpaque(Expr condition) {
+    private double ofOpaque(RelNode rel, Expr condition) {
         if (condition instanceof Call call && call.function() == Intrinsic.IS_NOT_TRUE) {
             return 1 - EQUALITY;
         }
         if (condition instanceof InSet in) {
-            return Math.min(0.9, EQUALITY * in.items().size());
+            return Math.min(0.9, in.items().size() / distinct(rel, Rexes.toRex(in.operand()), true));
         }
         return condition instanceof Call call && call.function().sqlName().startsWith("~") ? PATTERN : UNKNOWN;
     }
 
     private double equality(RelNode rel, RexCall call) {
-        double distinct = 1 / EQUALITY;
         for (RexNode operand : call.getOperands()) {
             if (!Rexes.inputFields(List.of(operand)).isEmpty()) {
-                distinct = estimator.distinct(rel, operand, distinct);
-                break;
+                // Each candidate for a lookup join has such a comparison, which does not justify reading rows.
+                return 1 / distinct(rel, operand, !Exprs.contains(Rexes.toExpr(call), CorrelationRef.class::isInstance));
             }
         }
-        return 1 / distinct;
+        return EQUALITY;
+    }
+
+    /** Estimates the number of distinct values from an index, or else from a sample if that finds many. */
+    private double distinct(RelNode rel, RexNode operand, boolean sample) {
+        double indexed = estimator.distinct(rel, operand, 0);
+        if (indexed > 0) {
+            return indexed;
+        }
+        return sample && operand instanceof RexInputRef column
+                ? Math.max(1 / EQUALITY, estimator.sampledDistinct(rel, column.getIndex(), 0))
+                : 1 / EQUALITY;
     }
 
     /** Estimates the selectivity of join conjuncts over the left fields followed by the right fields. */
@@ -128,7 +138,7 @@ final class Selectivity {
         Map<List<RelNode>, Double> keyValues = new LinkedHashMap<>();
         double result = 1;
         for (RexNode conjunct : conjuncts) {
-            if (conjunct.getKind() == SqlKind.EQUALS
+            if ((conjunct.isA(SqlKind.EQUALS) || conjunct.isA(SqlKind.IS_NOT_DISTINCT_FROM))
                     && ((RexCall) conjunct).getOperands().get(0) instanceof RexInputRef a
                     && ((RexCall) conjunct).getOperands().get(1) instanceof RexInputRef b
                     && (a.getIndex() < leftFields) != (b.getIndex() < leftFields)) {
@@ -142,6 +152,9 @@ final class Selectivity {
                         (x, y) -> Math.max(Math.max(x, y), Math.min(x * y, referencedRows)));
             } else {
                 result *= switch (conjunct.getKind()) {
+                    case OR -> Math.min(UNKNOWN, RelOptUtil.disjunctions(conjunct).stream()
+                            .mapToDouble(branch -> ofJoin(left, right, RelOptUtil.conjunctions(branch)))
+                            .sum());
                     case EQUALS, IS_NOT_DISTINCT_FROM -> EQUALITY;
                     case LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL -> RANGE;
                     default -> UNKNOWN;
@@ -178,7 +191,7 @@ final class Selectivity {
         }
 
         double sampledValues() {
-            return estimator.sampledDistinct(rel, field);
+            return estimator.sampledDistinct(rel, field, estimator.distinct(rel, field));
         }
     }
 }

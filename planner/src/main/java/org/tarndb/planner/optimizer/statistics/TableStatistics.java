@@ -263,18 +263,20 @@ public final class TableStatistics {
         }
         Double estimate = sampledValues.get(Map.entry(table, column));
         if (estimate == null) {
-            Collection<Integer> frequencies = sampleFrequencies(table, column);
-            double sampled = frequencies.stream().mapToInt(Integer::intValue).sum();
-            double singletons = Collections.frequency(frequencies, 1);
-            estimate = sampled == 0
-                    ? 1
-                    : sampled
-                            * frequencies.size()
-                            / (sampled - singletons + singletons * sampled / Math.max(sampled, rows(table)));
+            estimate = unlessCorrupted(() -> distinctInSample(table, column));
             sampledValues.put(Map.entry(table, column), estimate);
         }
         return OptionalDouble.of(estimate);
     }
+    private double distinctInSample(TableDef table, int column) {
+        Collection<Integer> frequencies = sampleFrequencies(table, column);
+        double sampled = frequencies.stream().mapToInt(Integer::intValue).sum();
+        double singletons = Collections.frequency(frequencies, 1);
+        return sampled == 0
+                ? 1
+                : sampled * frequencies.size() / (sampled - singletons + singletons * sampled / Math.max(sampled, rows(table)));
+    }
+
     /** Returns how often each value occurs in a sample. Hash codes stand in for the values, which may be large. */
     private Collection<Integer> sampleFrequencies(TableDef table, int column) {
         byte[] first = firstKey(table, null, KeyRange.all(), false);
