@@ -38,6 +38,9 @@ final class JoinPlanner {
     /** The cost below which a plan is not worth improving by a lookup into a join, a view or a subquery. */
     private static final double MIN_NESTED_LOOKUP_COST = 500;
 
+    /** The cost up to which an input may be read for each outer row, even without an index. */
+    private static final double MAX_REPEATED_SCAN_COST = 100;
+
     private final PhysicalPlanner planner;
     private final LookupPlanner lookups;
 
@@ -296,6 +299,9 @@ final class JoinPlanner {
             return;
         }
         RelNode inner = lookups.matches(request.join, swap, kind);
+        if (scansRepeatedly(request, swap, inner)) {
+            return;
+        }
         // Without a key, the first match cannot be expected to come early.
         double rowsNeeded = kind.outputsRight() ? request.required.rows() : request.condition.keys().isEmpty() ? Double.POSITIVE_INFINITY : 1;
         Candidate matches = planner.plan(
@@ -315,6 +321,18 @@ final class JoinPlanner {
         double cost =
                 outer.cost() + runs(outer, request.fractionRead(outer)) * (reopenCost(matches.plan()) + matches.cost());
         candidates.add(finish(request, swap, plan, cost, outer.ordered()));
+    }
+
+    /**
+     * Returns whether a lookup would read most of a large input for each of several outer rows. It can seem cheaper than a
+     * hash join, but takes quadratic time if there are more outer rows or fewer matches than estimated.
+     */
+    private boolean scansRepeatedly(Request request, boolean swap, RelNode matches) {
+        double cost = planner.plan(matches, RequiredProperties.NONE).cost();
+        return !request.condition.keys().isEmpty()
+                && cost > MAX_REPEATED_SCAN_COST
+                && 2 * cost > planner.plan(side(request, !swap), RequiredProperties.NONE).cost()
+                && !ColumnFacts.isUnique(side(request, swap), ImmutableBitSet.of());
     }
 
     private static double runs(Candidate outer, double fractionRead) {

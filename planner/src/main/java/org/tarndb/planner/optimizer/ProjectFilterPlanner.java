@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.type.Casts;
 import java.util.ArrayList;
@@ -108,6 +109,10 @@ final class ProjectFilterPlanner {
             return planner.snapshots().plan(scan, snapshot, conjuncts, fields, required);
         }
 
+        VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
+        if (view != null) {
+            return SystemViewPlanner.plan(planner.estimator(), scan, view, conjuncts, fields, required);
+        }
         CatalogTable table = scan.getTable().unwrapOrThrow(CatalogTable.class);
         return planner.scans().plan(scan, table, conjuncts, fields, used, required);
     }

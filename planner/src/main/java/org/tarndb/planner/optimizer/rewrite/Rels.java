@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.tarndb.planner.algebra.VirtualTable;
 import org.apache.calcite.rel.core.TableScan;
 import org.tarndb.planner.algebra.CatalogTable;
 import com.google.common.collect.ImmutableSet;
@@ -269,13 +270,17 @@ public final class Rels {
                 && rel.getInputs().stream().allMatch(Rels::isRepeatable);
     }
 
-    /** Returns whether a relation only filters and projects one table, without volatile expressions. */
+    /** Returns whether a relation only filters and projects one table or system view with keys, without volatile expressions. */
     public static boolean isSingleTable(RelNode rel) {
         RelNode node = rel;
         while ((node instanceof LogicalFilter || node instanceof LogicalProject) && !isVolatile(node)) {
             node = node.getInput(0);
         }
-        return node instanceof TableScan scan && scan.getTable().unwrap(CatalogTable.class) != null;
+        if (!(node instanceof TableScan scan)) {
+            return false;
+        }
+        VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
+        return view == null ? scan.getTable().unwrap(CatalogTable.class) != null : !view.keys().isEmpty();
     }
 
     /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */

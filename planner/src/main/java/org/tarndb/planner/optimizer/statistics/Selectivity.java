@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import org.apache.calcite.util.ImmutableBitSet;
 import org.apache.calcite.plan.RelOptUtil;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.expr.Logical;
@@ -153,7 +154,7 @@ final class Selectivity {
             } else {
                 result *= switch (conjunct.getKind()) {
                     case OR -> Math.min(UNKNOWN, RelOptUtil.disjunctions(conjunct).stream()
-                            .mapToDouble(branch -> ofJoin(left, right, RelOptUtil.conjunctions(branch)))
+                            .mapToDouble(branch -> ofJoin(left, right, betweenSides(branch, leftFields)))
                             .sum());
                     case EQUALS, IS_NOT_DISTINCT_FROM -> EQUALITY;
                     case LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL -> RANGE;
@@ -163,6 +164,16 @@ final class Selectivity {
         }
         return result / keyValues.values().stream().reduce(1.0, (x, y) -> x * y);
     }
+    /** Returns the conjuncts that use both inputs. The others have usually been applied to an input already. */
+    private static List<RexNode> betweenSides(RexNode condition, int leftFields) {
+        return RelOptUtil.conjunctions(condition).stream()
+                .filter(conjunct -> {
+                    ImmutableBitSet fields = Rexes.inputFields(List.of(conjunct));
+                    return fields.length() > leftFields && fields.nextSetBit(0) < leftFields;
+                })
+                .toList();
+    }
+
     /** Estimates the number of values that two joined columns take before any filter. A column without an index is assumed to reference one that has an index. */
     private static double distinctKeys(JoinColumn a, JoinColumn b) {
         double indexed = Math.max(a.indexedValues(), b.indexedValues());
@@ -187,7 +198,7 @@ final class Selectivity {
         double indexedValues() {
             return origin == null
                     ? 0
-                    : statistics.distinctValues(origin.table(), origin.term()).orElse(0);
+                    : estimator.indexedValues(origin).orElse(0);
         }
 
         double sampledValues() {
