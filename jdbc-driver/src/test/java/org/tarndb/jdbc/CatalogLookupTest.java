@@ -61,19 +61,27 @@ class CatalogLookupTest {
     @Test
     void searchesFindSameRowsAsScans() throws SQLException {
         InformationSchema views = new InformationSchema(null);
-        for (List<Object> name : rows("SELECT nspname, relname FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace"
-                + " WHERE nspname IN ('pg_catalog', 'information_schema')")) {
-            VirtualTable view = Objects.requireNonNull(views.find(new ObjectName((String) name.get(0), (String) name.get(1))));
+        for (List<Object> name :
+                rows("SELECT nspname, relname FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace"
+                        + " WHERE nspname IN ('pg_catalog', 'information_schema')")) {
+            VirtualTable view =
+                    Objects.requireNonNull(views.find(new ObjectName((String) name.get(0), (String) name.get(1))));
             String select = "SELECT * FROM " + view.qualifiedName().schema() + "." + view.name();
             List<List<Object>> all = view.keys().isEmpty() ? List.of() : rows(select);
             for (int key : view.keys()) {
                 assertFalse(all.isEmpty(), "the schema has no example for " + view.name());
                 String search = select + " WHERE " + view.columns().get(key).name();
-                for (Object value : all.stream().map(row -> row.get(key)).distinct().toList()) {
+                for (Object value :
+                        all.stream().map(row -> row.get(key)).distinct().toList()) {
                     assertSameRows(all, row -> value.equals(row.get(key)), search + " = ?", value);
                 }
-                for (String prefix : all.get(0).get(key) instanceof String ? List.of("_", "p", "sh") : List.<String>of()) {
-                    assertSameRows(all, row -> ((String) row.get(key)).startsWith(prefix), search + " LIKE ?", "\\" + prefix + "%");
+                for (String prefix :
+                        all.get(0).get(key) instanceof String ? List.of("_", "p", "sh") : List.<String>of()) {
+                    assertSameRows(
+                            all,
+                            row -> ((String) row.get(key)).startsWith(prefix),
+                            search + " LIKE ?",
+                            "\\" + prefix + "%");
                 }
             }
         }
@@ -106,8 +114,14 @@ class CatalogLookupTest {
                         + " USING (constraint_schema, constraint_name) WHERE k.table_name = 'child'"
             })
     void readsOnlyRowsOfNamedObjects(String sql) throws SQLException {
-        String plan = String.join("\n", rows("EXPLAIN ANALYZE " + sql).stream().map(List::toString).toList());
-        int rowsRead = ROWS_READ.matcher(plan).results().mapToInt(match -> Integer.parseInt(match.group(1))).sum();
+        String plan = String.join(
+                "\n",
+                rows("EXPLAIN ANALYZE " + sql).stream().map(List::toString).toList());
+        int rowsRead = ROWS_READ
+                .matcher(plan)
+                .results()
+                .mapToInt(match -> Integer.parseInt(match.group(1)))
+                .sum();
         assertTrue(rowsRead > 0 && rowsRead <= 30, plan);
         assertFalse(plan.matches("(?s).*VirtualScan \\w+\\.(?!pg_namespace)\\w+  .*"), plan);
     }

@@ -1,6 +1,5 @@
 package org.tarndb.jdbc.metadata;
 
-import java.util.function.Function;
 import java.sql.DatabaseMetaData;
 import java.sql.Types;
 import java.util.ArrayList;
@@ -8,7 +7,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -72,8 +71,8 @@ public final class MetadataRows {
             String @Nullable [] types) {
         List<String> requested = types == null ? TABLE_TYPES : Arrays.asList(types);
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (TableInfo table :
-                findByPattern(session, session::tableNames, catalog, schemaPattern, tablePattern, requested.contains("VIEW"))) {
+        for (TableInfo table : findByPattern(
+                session, session::tableNames, catalog, schemaPattern, tablePattern, requested.contains("VIEW"))) {
             if (requested.contains(table.type())) {
                 rows.add(row(
                         TableInfo.CATALOG,
@@ -382,8 +381,7 @@ public final class MetadataRows {
         return crossReference(session, referenced, TableInfo.Filter.ALL);
     }
 
-    public static Rows crossReference(
-            Session session, TableInfo.Filter referenced, TableInfo.Filter referencing) {
+    public static Rows crossReference(Session session, TableInfo.Filter referenced, TableInfo.Filter referencing) {
         return toRows(
                 MetadataColumns.FOREIGN_KEYS,
                 foreignKeys(session, referenced, referencing),
@@ -399,7 +397,7 @@ public final class MetadataRows {
                 referencing.exactName() == null ? session.tablesReferencing(referenced) : session.tables(referencing)) {
             for (TableInfo.ForeignKey key : table.foreignKeys()) {
                 if (!referencing.condition().test(table.schema(), table.name())
-|| !referenced.condition().test(key.referencedSchema(), key.referencedTable())) {
+                        || !referenced.condition().test(key.referencedSchema(), key.referencedTable())) {
                     continue;
                 }
                 for (int i = 0; i < key.columns().size(); i++) {
@@ -449,8 +447,11 @@ public final class MetadataRows {
     /** Returns a filter on a table's exact schema and name. A null argument matches everything. */
     public static TableInfo.Filter tableFilter(
             @Nullable String catalog, @Nullable String schema, @Nullable String name) {
-        return new TableInfo.Filter(name, (tableSchema, tableName) ->
-                matches(catalog, TableInfo.CATALOG) && matches(schema, tableSchema) && matches(name, tableName));
+        return new TableInfo.Filter(
+                name,
+                (tableSchema, tableName) -> matches(catalog, TableInfo.CATALOG)
+                        && matches(schema, tableSchema)
+                        && matches(name, tableName));
     }
 
     private static boolean matches(@Nullable String requested, String actual) {
@@ -479,8 +480,8 @@ public final class MetadataRows {
         }
         Predicate<String> schemas = like(schemaPattern);
         Predicate<String> names = like(tablePattern);
-        TableInfo.Filter filter =
-                new TableInfo.Filter(exactMatch(tablePattern), (schema, name) -> names.test(name) && schemas.test(schema));
+        TableInfo.Filter filter = new TableInfo.Filter(
+                exactMatch(tablePattern), (schema, name) -> names.test(name) && schemas.test(schema));
         List<TableInfo> tables = new ArrayList<>(source.apply(filter));
         if (includeViews) {
             tables.addAll(session.systemViews(filter));

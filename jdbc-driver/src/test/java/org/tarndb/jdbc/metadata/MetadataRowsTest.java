@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.planner.api.TableInfo;
 import java.sql.DatabaseMetaData;
 import java.sql.Types;
 import java.util.ArrayList;
@@ -23,6 +22,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
+import org.tarndb.planner.api.TableInfo;
 
 class MetadataRowsTest {
     private final Session session = SessionFactory.load().open(ConnectionSettings.of("mem:"));

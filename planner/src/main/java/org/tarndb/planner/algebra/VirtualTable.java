@@ -1,9 +1,9 @@
 package org.tarndb.planner.algebra;
 
-import org.apache.calcite.schema.impl.AbstractTable;
-import org.apache.calcite.rel.type.RelDataTypeFactory;
-import org.apache.calcite.rel.type.RelDataType;
 import java.util.List;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.schema.impl.AbstractTable;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.VirtualScan;
@@ -38,7 +38,12 @@ public final class VirtualTable extends AbstractTable {
         this(name, columns, keys, source, null);
     }
 
-    private VirtualTable(String name, List<Column> columns, List<Integer> keys, VirtualScan.Source source, @Nullable AsOfVersion asOf) {
+    private VirtualTable(
+            String name,
+            List<Column> columns,
+            List<Integer> keys,
+            VirtualScan.Source source,
+            @Nullable AsOfVersion asOf) {
         this.name = name;
         this.columns = List.copyOf(columns);
         this.keys = List.copyOf(keys);

@@ -2,8 +2,6 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.storage.type.BuiltinTypes;
-import org.tarndb.storage.catalog.ColumnDef;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -21,10 +19,12 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 

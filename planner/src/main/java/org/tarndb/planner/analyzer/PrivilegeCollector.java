@@ -1,16 +1,16 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.storage.catalog.Catalog;
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 
@@ -63,6 +63,6 @@ public final class PrivilegeCollector {
 
     public RequiredPrivileges result() {
         return new RequiredPrivileges(
-List.copyOf(requirements), requirements.isEmpty() ? List.copyOf(builtIns) : List.of());
+                List.copyOf(requirements), requirements.isEmpty() ? List.copyOf(builtIns) : List.of());
     }
 }

@@ -5,7 +5,6 @@ import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;

@@ -1,7 +1,7 @@
 package org.tarndb.planner.api;
 
-import java.util.function.BiPredicate;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;

@@ -19,7 +19,9 @@ public final class PgExpressions {
     /** Returns an expression, with parentheses around an operator unless {@code pretty} is true. */
     public static String print(String sql, boolean pretty) {
         try {
-            return pretty || SIMPLE.matcher(sql).matches() || Precedence.of(new SqlParser().parseExpression(sql)) >= Precedence.PRIMARY
+            return pretty
+                            || SIMPLE.matcher(sql).matches()
+                            || Precedence.of(new SqlParser().parseExpression(sql)) >= Precedence.PRIMARY
                     ? sql
                     : "(" + sql + ")";
         } catch (ParseException e) {

@@ -3,11 +3,6 @@ package org.tarndb.planner.catalog;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
 
-import org.tarndb.storage.catalog.ObjectKind;
-import java.util.function.BiConsumer;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import org.tarndb.storage.catalog.Namespace;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -19,6 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -29,7 +27,9 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -100,9 +100,11 @@ public final class PgObjects {
                         new PgType(type.oid(), name, type.type(), type.length(), type.arrayOid(), null, null)));
             }
             relationsByKey.putAll(relations.stream().collect(groupingBy(PgRelation::oid)));
-            relationsByKey.putAll(relations.stream().collect(groupingBy(view -> view.name().name())));
+            relationsByKey.putAll(
+                    relations.stream().collect(groupingBy(view -> view.name().name())));
             typesByKey.putAll(types.stream().collect(groupingBy(PgType::oid)));
-            typesByKey.putAll(types.stream().collect(groupingBy(type -> type.name().name())));
+            typesByKey.putAll(
+                    types.stream().collect(groupingBy(type -> type.name().name())));
         }
     }
 
@@ -126,7 +128,8 @@ public final class PgObjects {
             Stream<SchemaObject> dependents = objects()
                     .flatMap(object -> withParts(ObjectAddress.of(object)))
                     .flatMap(address -> catalog.dependentsOf(address).stream())
-                    .flatMap(dependency -> Stream.ofNullable(catalog.object(dependency.dependent().id())));
+                    .flatMap(dependency -> Stream.ofNullable(
+                            catalog.object(dependency.dependent().id())));
             return new Selection(distinct(Stream.concat(objects(), dependents)), key);
         }
 
@@ -136,7 +139,8 @@ public final class PgObjects {
 
         /** Functions call this for each row, and mostly ask for a table rather than for one of its indexes. */
         private @Nullable PgRelation relation(Predicate<PgRelation> test) {
-            PgRelation main = objects.isEmpty() || !objects.get(0).kind().isRelation() ? null : PgRelation.of(objects.get(0));
+            PgRelation main =
+                    objects.isEmpty() || !objects.get(0).kind().isRelation() ? null : PgRelation.of(objects.get(0));
             if (main != null && test.test(main)) {
                 return main;
             }
@@ -150,8 +154,8 @@ public final class PgObjects {
 
         private List<PgRelation> listRelations() {
             BuiltIns system = builtIns.get();
-            List<PgRelation> relations =
-                    new ArrayList<>(key == null ? system.relations : system.relationsByKey.getOrDefault(key, List.of()));
+            List<PgRelation> relations = new ArrayList<>(
+                    key == null ? system.relations : system.relationsByKey.getOrDefault(key, List.of()));
             objects.forEach(object -> addRelations(object, relations));
             return relations;
         }
@@ -229,7 +233,8 @@ public final class PgObjects {
     /** Selects by a test of the names that {@link #withName} finds, and selects all built-in objects. */
     public Selection withNames(Predicate<String> test) {
         Stream<SchemaObject> arrays = catalog.objects().stream()
-                .filter(object -> object.kind() == ObjectKind.TYPE && test.test("_" + object.name().name()));
+                .filter(object -> object.kind() == ObjectKind.TYPE
+                        && test.test("_" + object.name().name()));
         return new Selection(distinct(Stream.concat(catalog.objectsWithName(test).stream(), arrays)), null);
     }
 
@@ -424,14 +429,18 @@ public final class PgObjects {
     }
 
     public @Nullable PgType type(ObjectName name) {
-        PgType type = first(inSchema(name, name.name()).types(), found -> found.name().equals(name));
+        PgType type =
+                first(inSchema(name, name.name()).types(), found -> found.name().equals(name));
         return type != null || !name.name().startsWith("_")
                 ? type
-                : first(inSchema(name, name.name().substring(1)).types(), found -> found.name().equals(name));
+                : first(
+                        inSchema(name, name.name().substring(1)).types(),
+                        found -> found.name().equals(name));
     }
 
     public @Nullable Description description(long oid, long column) {
-        return first(withOid(oid).descriptions(), found -> found.location.oid == oid && found.location.column == column);
+        return first(
+                withOid(oid).descriptions(), found -> found.location.oid == oid && found.location.column == column);
     }
 
     /** Selects the objects with a name in the schema of {@code sibling}. */

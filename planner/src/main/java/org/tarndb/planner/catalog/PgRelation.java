@@ -111,7 +111,9 @@ public record PgRelation(
         List<IndexColumn> key = requireIndex().columns();
         String sql = position < key.size() ? key.get(position).expression() : null;
         if (sql == null) {
-            return quote(table().columns().get(ordinals(requireIndex()).get(position)).name());
+            return quote(table().columns()
+                    .get(ordinals(requireIndex()).get(position))
+                    .name());
         }
         return CALL.matcher(sql).matches() ? sql : "(" + sql + ")";
     }

@@ -1,27 +1,25 @@
 package org.tarndb.planner.optimizer;
 
-import org.tarndb.planner.expr.CorrelationRef;
-import org.tarndb.planner.expr.Exprs;
-import org.tarndb.storage.type.SqlType;
-import org.jspecify.annotations.Nullable;
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.VirtualScan;
-import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.predicate.Sargable;
-import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
+import org.tarndb.storage.type.SqlType;
 
 /** The planner for scans of system views. It searches the key that the conditions limit to the fewest values. */
 final class SystemViewPlanner {
@@ -98,6 +96,7 @@ final class SystemViewPlanner {
                 && (view.keys().contains(bound.term())
                         || ((type.equals(SqlType.OID) || type.equals(SqlType.NAME))
                                 && bound.points().stream()
-                                        .anyMatch(point -> Exprs.contains(point.value(), CorrelationRef.class::isInstance))));
+                                        .anyMatch(point ->
+                                                Exprs.contains(point.value(), CorrelationRef.class::isInstance))));
     }
 }

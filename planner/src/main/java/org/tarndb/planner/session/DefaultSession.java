@@ -1,15 +1,13 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.storage.catalog.SchemaObject;
-import java.util.stream.Stream;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
@@ -34,6 +32,7 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
@@ -443,8 +442,11 @@ public final class DefaultSession implements Session {
 
     @Override
     public List<TableInfo> systemViews(TableInfo.Filter filter) {
-        return engine().systemViews().standardViews()
-.filter(view -> filter.condition().test(TableInfo.SYSTEM_SCHEMA, view.name())).map(TableDescriptions::describe).toList();
+        return engine().systemViews()
+                .standardViews()
+                .filter(view -> filter.condition().test(TableInfo.SYSTEM_SCHEMA, view.name()))
+                .map(TableDescriptions::describe)
+                .toList();
     }
 
     @Override

@@ -1,16 +1,11 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.algebra.VirtualTable;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.api.ListRows;
-import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.PreparedSql;
-import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.api.Session;
+import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
@@ -32,7 +27,15 @@ final class TableDescriptions {
         ObjectName name = object.name();
         String comment = catalog.comment(ObjectAddress.of(object));
         return new TableInfo(
-                name.schema(), name.name(), typeOf(object), comment, List.of(), List.of(), List.of(), List.of(), () -> 0);
+                name.schema(),
+                name.name(),
+                typeOf(object),
+                comment,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                () -> 0);
     }
 
     private static String typeOf(SchemaObject object) {
@@ -83,8 +86,11 @@ final class TableDescriptions {
     static Stream<SchemaObject> find(Catalog catalog, TableInfo.Filter filter) {
         return (filter.exactName() == null ? catalog.objects() : catalog.objectsWithName(filter.exactName()))
                 .stream()
-                .filter(object -> object.kind().isRelation()
-                        && filter.condition().test(object.name().schema(), object.name().name()));
+                        .filter(object -> object.kind().isRelation()
+                                && filter.condition()
+                                        .test(
+                                                object.name().schema(),
+                                                object.name().name()));
     }
 
     static Stream<SchemaObject> findReferencing(Catalog catalog, TableInfo.Filter filter) {

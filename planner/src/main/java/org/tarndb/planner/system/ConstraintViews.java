@@ -3,7 +3,6 @@ package org.tarndb.planner.system;
 import static java.util.Objects.requireNonNull;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
-import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,6 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -124,7 +124,8 @@ final class ConstraintViews {
                 .constants("match_option varchar=NONE")
                 .text("update_rule", r -> r.key.onUpdate().sql())
                 .text("delete_rule", r -> r.key.onDelete().sql())
-                .key(Key.NAME, "constraint_name").key(Key.REFERENCED_NAME, "unique_constraint_name");
+                .key(Key.NAME, "constraint_name")
+                .key(Key.REFERENCED_NAME, "unique_constraint_name");
     }
 
     private static ViewBuilder<?> constraintColumnUsage() {
@@ -138,7 +139,8 @@ final class ConstraintViews {
                         u -> new ObjectName(u.constraint.table().name().schema(), u.constraint.name()))
                 .name("table", u -> u.table.name())
                 .text("column_name", u -> u.table.columns().get(u.ordinal).name())
-                .key(Key.NAME, "constraint_name").key(Key.REFERENCED_NAME, "table_name");
+                .key(Key.NAME, "constraint_name")
+                .key(Key.REFERENCED_NAME, "table_name");
     }
 
     /** Returns the columns that a constraint uses. For a foreign key, these are the referenced columns. */

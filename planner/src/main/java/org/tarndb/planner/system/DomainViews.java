@@ -2,11 +2,11 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
-import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.catalog.PgExpressions;
+import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
@@ -36,7 +36,7 @@ final class DomainViews {
         InformationSchema.addDataType(view, "text", DomainViews::column);
         return InformationSchema.addUnderlyingType(view, DomainViews::column)
                 .column("domain_default text", domain -> PgExpressions.defaultOf(domain.value()))
-.key(Key.NAME, "domain_name");
+                .key(Key.NAME, "domain_name");
     }
 
     /** Returns a column of the domain, which the standard describes by the domain's immediate base type. */

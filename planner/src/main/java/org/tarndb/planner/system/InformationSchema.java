@@ -5,7 +5,6 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import static org.tarndb.storage.type.SqlType.BIGINT;
 import static org.tarndb.storage.type.SqlType.INTEGER;
 
-import org.tarndb.planner.system.ViewBuilder.Key;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
@@ -148,7 +148,9 @@ public final class InformationSchema {
     }
 
     private ViewBuilder<?> tables() {
-        return view("tables", this::listTables).name("table", Listed::name).text("table_type", Listed::type)
+        return view("tables", this::listTables)
+                .name("table", Listed::name)
+                .text("table_type", Listed::type)
                 .key(Key.NAME, "table_name");
     }
 

@@ -2,7 +2,6 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
-import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;

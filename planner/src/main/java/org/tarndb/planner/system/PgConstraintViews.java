@@ -2,7 +2,6 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
-import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +12,7 @@ import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgObjects.Location;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgType;
+import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -164,8 +164,7 @@ final class PgConstraintViews {
     private static ViewBuilder<?> dependencies() {
         return view(
                         "pg_depend",
-                        scan -> scan.selected().objects()
-                                .flatMap(object -> edgesOf(object, scan.objects()).stream()))
+                        scan -> scan.selected().objects().flatMap(object -> edgesOf(object, scan.objects()).stream()))
                 .column("classid oid", edge -> edge.dependent.classOid())
                 .column("objid oid", edge -> edge.dependent.oid())
                 .column("objsubid int4", edge -> edge.dependent.column())

@@ -2,16 +2,15 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
-import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.planner.system.ViewBuilder.Scan;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;

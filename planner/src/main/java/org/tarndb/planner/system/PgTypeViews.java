@@ -2,7 +2,6 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
-import org.tarndb.planner.system.ViewBuilder.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -16,6 +15,7 @@ import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.function.builtin.PgFunctions;
+import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.type.Collation;
@@ -106,10 +106,7 @@ final class PgTypeViews {
     }
 
     private static ViewBuilder<?> enums() {
-        return view(
-                        "pg_enum",
-                        scan -> scan.selected(TypeDef.class)
-                                .flatMap(PgTypeViews::labels))
+        return view("pg_enum", scan -> scan.selected(TypeDef.class).flatMap(PgTypeViews::labels))
                 .column("oid oid", label -> PgObjects.hashedOid(label.typeOid, label.text))
                 .column("enumtypid oid", Label::typeOid)
                 .column("enumsortorder float4", label -> (double) label.position)

@@ -1,13 +1,11 @@
 package org.tarndb.planner.system;
 
-import org.tarndb.planner.exec.scan.VirtualScan;
-import org.tarndb.planner.catalog.PgObjects.Selection;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.algebra.VirtualTable.Column;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgObjects.Selection;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -54,7 +54,11 @@ final class ViewBuilder<T> {
             if (value instanceof Long oid && this != OID && !PgObjects.isDerivedFromId(oid)) {
                 return null;
             }
-            Selection named = value instanceof Long oid ? objects.withOid(oid) : value instanceof VirtualScan.Range range ? objects.withNames(range::contains) : objects.withName((String) value);
+            Selection named = value instanceof Long oid
+                    ? objects.withOid(oid)
+                    : value instanceof VirtualScan.Range range
+                            ? objects.withNames(range::contains)
+                            : objects.withName((String) value);
             return this == REFERENCED_OID || this == REFERENCED_NAME ? named.withDependents() : named;
         }
     }
@@ -244,7 +248,9 @@ final class ViewBuilder<T> {
             }
             items = source.apply(scan).filter(item -> {
                 Object value = value(item, keyField, scan);
-                return keyValue instanceof VirtualScan.Range range ? value != null && range.contains(value) : keyValue.equals(value);
+                return keyValue instanceof VirtualScan.Range range
+                        ? value != null && range.contains(value)
+                        : keyValue.equals(value);
             });
         }
         List<@Nullable Object[]> rows = new ArrayList<>();

@@ -1,6 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.StoredAs;
@@ -122,7 +122,9 @@ public final class Catalog {
     public List<SchemaObject> objects() {
         List<SchemaObject> all = objects;
         if (all == null) {
-            all = graph.outlines().values().stream().map(outline -> outline.object).toList();
+            all = graph.outlines().values().stream()
+                    .map(outline -> outline.object)
+                    .toList();
             objects = all;
         }
         return all;
@@ -166,7 +168,9 @@ public final class Catalog {
     public List<SchemaObject> objectsWithName(Predicate<String> test) {
         List<SchemaObject> found = new ArrayList<>();
         for (SchemaObject object : objects()) {
-            for (Outline.Name name : Objects.requireNonNull(graph.outlines().get(object.id())).names.keySet()) {
+            for (Outline.Name name : Objects.requireNonNull(graph.outlines().get(object.id()))
+                    .names
+                    .keySet()) {
                 if (test.test(name.name().name())) {
                     found.add(object);
                     break;

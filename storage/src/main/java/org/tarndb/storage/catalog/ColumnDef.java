@@ -1,8 +1,8 @@
 package org.tarndb.storage.catalog;
 
-import java.util.regex.Pattern;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.SqlType;

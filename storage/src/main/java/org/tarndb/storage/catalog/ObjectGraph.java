@@ -23,8 +23,8 @@ record ObjectGraph(
         IdMap<List<ForeignKeyReference>> references,
         IdMap<TableDef> altered) {
     static ObjectGraph of(List<SchemaObject> objects) {
-        ObjectGraph graph =
-                new ObjectGraph(IdMap.empty(), new IdIndex<>(), new IdIndex<>(), new IdIndex<>(), IdMap.empty(), IdMap.empty());
+        ObjectGraph graph = new ObjectGraph(
+                IdMap.empty(), new IdIndex<>(), new IdIndex<>(), new IdIndex<>(), IdMap.empty(), IdMap.empty());
         // The second pass completes the outlines that refer to later objects.
         for (int pass = 0; pass < 2; pass++) {
             for (SchemaObject object : objects) {

@@ -43,6 +43,7 @@ public final class TableDef implements SchemaObject {
     private final long completedJobId;
     /** The result of {@link #primaryKeyIndex()}, once computed. */
     private volatile @Nullable IndexDef primaryKeyIndex;
+
     private final RowSchemas schemas;
     private final KeyCodec keyCodec;
     private final List<IndexEntries> entries;

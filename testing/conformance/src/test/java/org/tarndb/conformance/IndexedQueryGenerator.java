@@ -1,11 +1,11 @@
 package org.tarndb.conformance;
 
-import java.util.Objects;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -181,14 +181,16 @@ final class IndexedQueryGenerator extends QueryGenerator {
     private static final List<String> KEY_QUERIES = List.of(
             "SELECT @.id, @.[<q>|s] FROM <indexed> @ WHERE <key>",
             "SELECT @.<p>, @.<q>, @.[id|id|s] FROM <indexed> @[| WHERE <key>| WHERE <key>]" + KEY_ORDER + " <page>",
-            "SELECT @.<[p|q]>, @.id, @.s FROM <indexed> @[| WHERE <key>| WHERE <key>]" + KEY_ORDER + " <page>[||| FOR UPDATE]",
+            "SELECT @.<[p|q]>, @.id, @.s FROM <indexed> @[| WHERE <key>| WHERE <key>]" + KEY_ORDER
+                    + " <page>[||| FOR UPDATE]",
             "SELECT @.<q>, @.id FROM <indexed> @ WHERE @.<p> IN (<pv>, <pv>, <pv>) ORDER BY [1, 2|1 DESC, 2 DESC] <page>",
             "SELECT DISTINCT @.<p>[||, @.<q>] FROM <indexed> @[| WHERE <key>]",
             "SELECT DISTINCT @.<p> FROM <indexed> @[| WHERE <key>] ORDER BY 1<dir>[| <page>]",
             "SELECT DISTINCT ON (1) @.<p>, @.<q>, @.id, @.s FROM <indexed> @[| WHERE <key>]" + KEY_ORDER + "[| <page>]",
             "SELECT @.<p>, [min(@.<q>)|max(@.<q>)|count(*), max(@.s)] FROM <indexed> @[| WHERE <key>] GROUP BY 1"
                     + " ORDER BY 1<dir>[| <page>]",
-            "SELECT @.<p>, @.<q>, sum(@.k) FROM <indexed> @[| WHERE <key>] GROUP BY [1, 2|2, 1]" + KEY_ORDER + " <page>",
+            "SELECT @.<p>, @.<q>, sum(@.k) FROM <indexed> @[| WHERE <key>] GROUP BY [1, 2|2, 1]" + KEY_ORDER
+                    + " <page>",
             "SELECT [min|max](@.<[p|q]>)[|, max(@.<q>)|, min(@.id)] FROM <indexed> @[| WHERE <key>| WHERE <key>]",
             "SELECT count([*|@.<p>|@.id|DISTINCT @.<p>]) FROM <indexed> @[| WHERE <key>]",
             "SELECT @.<p> FROM <indexed> @[| WHERE <key>] ORDER BY 1<dir> FETCH FIRST 3 ROWS WITH TIES",

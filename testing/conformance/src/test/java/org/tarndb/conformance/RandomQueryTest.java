@@ -39,8 +39,8 @@ class RandomQueryTest {
     private static final int FILTERS = 10;
 
     private static final Path OUTPUT = Path.of("target", "random-queries");
-    private static final Pattern OPERATOR =
-            Pattern.compile("^ *\\w+( [A-Z_]{4,}\\b)?|\\b(descending|presorted|except|on error|first of each|each|or|merged|nulls moved)\\b");
+    private static final Pattern OPERATOR = Pattern.compile(
+            "^ *\\w+( [A-Z_]{4,}\\b)?|\\b(descending|presorted|except|on error|first of each|each|or|merged|nulls moved)\\b");
     private static final Map<String, Integer> COUNTS = new TreeMap<>();
 
     private final List<String> failures = new ArrayList<>();

@@ -2,7 +2,6 @@ package org.tarndb.planner.analyzer.query;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.storage.catalog.SearchPath;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +23,6 @@ import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.query.TableReferenceVisitor;
 import org.tarndb.planner.algebra.AsOfVersion;
 import org.tarndb.planner.algebra.CatalogTable;
-import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionDomains;
@@ -43,6 +41,7 @@ import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -92,8 +91,11 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
         VirtualTable system = compilation.sources().findSystemView(name);
         if (system != null) {
             SearchPath path = names.path();
-            environment.context().privileges().addBuiltIn(
-                    catalog -> new NameResolver(catalog, path).resolve(node.name()).equals(name));
+            environment
+                    .context()
+                    .privileges()
+                    .addBuiltIn(catalog ->
+                            new NameResolver(catalog, path).resolve(node.name()).equals(name));
             return FromItem.of(
                     systemView(version == null ? system : system.asOf(version), name),
                     alias,

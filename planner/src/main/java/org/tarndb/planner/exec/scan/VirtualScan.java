@@ -1,7 +1,7 @@
 package org.tarndb.planner.exec.scan;
 
-import java.util.Arrays;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -61,8 +61,7 @@ public record VirtualScan(
 
     @Override
     public String describe() {
-        return "VirtualScan " + name
-                + (search == null ? "" : " " + search.column + " " + search.bounds);
+        return "VirtualScan " + name + (search == null ? "" : " " + search.column + " " + search.bounds);
     }
 
     @Override
@@ -129,8 +128,11 @@ public record VirtualScan(
 
     private Map<@Nullable Object, List<@Nullable Object[]>> groupAllRows(Search key, ExecutionContext context) {
         Map<@Nullable Object, List<@Nullable Object[]>> groups = new HashMap<>();
-        for (@Nullable Object[] row : allRows(context, Stream.concat(fields.stream(), Stream.of(key.field)).toList())) {
-            groups.computeIfAbsent(row[fields.size()], unused -> new ArrayList<>()).add(Arrays.copyOf(row, fields.size()));
+        for (@Nullable
+        Object[] row : allRows(
+                context, Stream.concat(fields.stream(), Stream.of(key.field)).toList())) {
+            groups.computeIfAbsent(row[fields.size()], unused -> new ArrayList<>())
+                    .add(Arrays.copyOf(row, fields.size()));
         }
         return groups;
     }

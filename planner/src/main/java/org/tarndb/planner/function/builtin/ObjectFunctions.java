@@ -213,7 +213,9 @@ final class ObjectFunctions implements FunctionLibrary {
         d.scalar(
                         "pg_database_size(T) -> bigint for text, oid",
                         "Estimated bytes of all tables and indexes.",
-                        a -> objects(a).all().relations()
+                        a -> objects(a)
+                                .all()
+                                .relations()
                                 .mapToLong(relation -> size(a, relation))
                                 .sum())
                 .stable();
@@ -281,7 +283,9 @@ final class ObjectFunctions implements FunctionLibrary {
     }
 
     private static long indexesSize(Arguments a, PgRelation table) {
-        return objects(a).withOid(table.oid()).relations('i')
+        return objects(a)
+                .withOid(table.oid())
+                .relations('i')
                 .filter(index -> table.kind() == 'r'
                         && index.table().id() == table.table().id())
                 .mapToLong(index -> size(a, index))
