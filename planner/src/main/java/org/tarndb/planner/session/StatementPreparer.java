@@ -1,10 +1,10 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.prepare.PlanVariants;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.DmlStatement;
@@ -19,6 +19,7 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
 import org.tarndb.storage.catalog.TableDef;
@@ -59,7 +60,7 @@ final class StatementPreparer {
     }
 
     /** Prepares a statement with a plan for its own literals. */
-    DefaultPreparedSql prepareCustom(String sql, Cancellation cancellation) {
+    DefaultPreparedSql prepareCustom(SqlTokens sql, Cancellation cancellation) {
         return prepare(engine.parse(sql, session.searchPath(), cancellation), cancellation);
     }
 
@@ -77,8 +78,8 @@ final class StatementPreparer {
                             transaction.view(),
                             List.of(),
                             RequiredPrivileges.NONE,
-List.of(),
-new PlanVariants()));
+                            List.of(),
+                            new PlanVariants()));
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.TarnCommand;
+import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.TemporaryDirectory;
 
 /** A {@code tarn server} process of a {@link LocalCluster}. Any thread may connect; one thread does everything else. */
@@ -85,11 +86,8 @@ public final class LocalNode implements Endpoint {
 
     /** Starts the process, without waiting for it to accept connections. */
     public void start() throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+ExitOnOutOfMemoryError",
-                "-cp",
-                System.getProperty("java.class.path"));
+        ProcessBuilder builder = new ProcessBuilder(Commands.javaCommand());
+        builder.command().add("-XX:+ExitOnOutOfMemoryError");
         builder.command().addAll(jvmOptions);
         builder.command()
                 .addAll(List.of(

@@ -92,7 +92,13 @@ final class ScanOperator implements Operator {
 
     @Override
     public @Nullable Batch next() {
-        while (true) {
+        return next(Long.MAX_VALUE);
+    }
+
+    /** Works like {@link #next()}, but returns an empty batch once the filter has rejected this many rows. */
+    @Nullable
+    Batch next(long maxRejected) {
+        for (long rejected = 0; ; ) {
             context.cancellation().throwIfCancelled();
             int count = read();
             if (count == 0) {
@@ -103,7 +109,8 @@ final class ScanOperator implements Operator {
             if (count == blockRows) {
                 blockRows = Math.min(blockRows * growth, Batch.CAPACITY);
             }
-            if (batch.size() > 0) {
+            rejected += count;
+            if (batch.size() > 0 || rejected >= maxRejected) {
                 return batch;
             }
         }

@@ -15,7 +15,7 @@ import org.tarndb.txn.view.TableView;
 /** Row estimates for searches. Bounds whose values are known are counted in the store, and others are sampled. */
 public final class KeyRangeEstimator {
     private static final double OPEN_RANGE = 1 / 3.0;
-    private static final double CLOSED_RANGE = 1 / 9.0;
+    private static final double CLOSED_RANGE = 0.005;
 
     /** The number of ranges that one estimate counts. Each execution repeats that work. */
     private static final int MAX_COUNTED = 16;
@@ -39,7 +39,9 @@ public final class KeyRangeEstimator {
         }
         KeyBounds bounds = access.keyBounds();
         return statistics.observe(
-                table, access.withoutConditions(), (view, values) -> {
+                table,
+                access.withoutConditions(),
+                (view, values) -> {
                     List<KeyRange> ranges = new KeyRanges(view, index, values).of(bounds);
                     return count(view, index, ranges);
                 },
