@@ -7,15 +7,11 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
-import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
-import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.join.GroupJoin;
@@ -303,7 +299,9 @@ final class JoinPlanner {
             return;
         }
         // Without a key, the first match cannot be expected to come early.
-        double rowsNeeded = kind.outputsRight() ? request.required.rows() : request.condition.keys().isEmpty() ? Double.POSITIVE_INFINITY : 1;
+        double rowsNeeded = kind.outputsRight()
+                ? request.required.rows()
+                : request.condition.keys().isEmpty() ? Double.POSITIVE_INFINITY : 1;
         Candidate matches = planner.plan(
                 inner,
                 outer.ordered() || !kind.outputsRight()
@@ -331,7 +329,9 @@ final class JoinPlanner {
         double cost = planner.plan(matches, RequiredProperties.NONE).cost();
         return !request.condition.keys().isEmpty()
                 && cost > MAX_REPEATED_SCAN_COST
-                && 2 * cost > planner.plan(side(request, !swap), RequiredProperties.NONE).cost()
+                && 2 * cost
+                        > planner.plan(side(request, !swap), RequiredProperties.NONE)
+                                .cost()
                 && !ColumnFacts.isUnique(side(request, swap), ImmutableBitSet.of());
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.scan;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;

@@ -1,7 +1,5 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import org.tarndb.planner.function.AggregateFunction;
-import org.tarndb.planner.algebra.OpaqueAggregate;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -23,11 +21,13 @@ import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.tarndb.planner.algebra.OpaqueAggregate;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -58,7 +58,11 @@ public final class ColumnPruner {
     }
 
     private Pruned prune(RelNode rel, ImmutableBitSet used) {
-        if (ignoresDuplicates && (Rels.isVolatile(rel) || rel instanceof Sort || rel instanceof OperatorRel || rel instanceof Correlate)) {
+        if (ignoresDuplicates
+                && (Rels.isVolatile(rel)
+                        || rel instanceof Sort
+                        || rel instanceof OperatorRel
+                        || rel instanceof Correlate)) {
             return ALL_ROWS.prune(rel, used);
         }
         if (rel instanceof Project project) {
@@ -151,8 +155,10 @@ public final class ColumnPruner {
         int leftWidth = Rels.width(rel.getLeft());
         ImmutableBitSet leftFields = ImmutableBitSet.range(leftWidth);
         Pruned left = prune(rel.getLeft(), needed.intersect(leftFields));
-        boolean testsExistence = rel instanceof Join join && !join.getJoinType().projectsRight() && !Rels.isVolatile(join);
-        Pruned right = (testsExistence ? DISTINCT_ROWS : this).prune(rel.getRight(), needed.except(leftFields).shift(-leftWidth));
+        boolean testsExistence =
+                rel instanceof Join join && !join.getJoinType().projectsRight() && !Rels.isVolatile(join);
+        Pruned right = (testsExistence ? DISTINCT_ROWS : this)
+                .prune(rel.getRight(), needed.except(leftFields).shift(-leftWidth));
         ImmutableBitSet both = left.kept.union(right.kept.shift(leftWidth));
         RelNode pruned = rel instanceof Join join
                 ? Rels.join(
@@ -180,7 +186,8 @@ public final class ColumnPruner {
         Pruned input = (distinct ? DISTINCT_ROWS : ALL_ROWS).prune(aggregate.getInput(), needed.build());
         UnaryOperator<List<Integer>> remap =
                 fields -> fields.stream().map(input.kept::indexOf).toList();
-        ImmutableBitSet keys = ImmutableBitSet.of(remap.apply(aggregate.getGroupSet().toList()));
+        ImmutableBitSet keys =
+                ImmutableBitSet.of(remap.apply(aggregate.getGroupSet().toList()));
         if (calls.isEmpty() && groups > 0 && ColumnFacts.isUnique(input.rel, keys) && Rels.isRepeatable(input.rel)) {
             return prune(Rels.select(input.rel, IntStream.of(keys.toArray())), used);
         }

@@ -152,7 +152,8 @@ public final class LogicalRules {
         for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
             boolean movable = !operator.partition().isEmpty()
                     && operator.partition().contains(Rexes.inputFields(List.of(conjunct)))
-                    && !Exprs.contains(Rexes.toExpr(conjunct), part -> part instanceof Subquery && Exprs.usesColumns(part));
+                    && !Exprs.contains(
+                            Rexes.toExpr(conjunct), part -> part instanceof Subquery && Exprs.usesColumns(part));
             (movable ? below : above).add(conjunct);
         }
         if (below.isEmpty()) {

@@ -1,8 +1,5 @@
 package org.tarndb.planner.optimizer.statistics;
 
-import org.tarndb.planner.expr.CorrelationRef;
-import org.tarndb.planner.expr.Exprs;
-import org.apache.calcite.util.ImmutableBitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,11 +12,14 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Intrinsic;
@@ -114,7 +114,8 @@ final class Selectivity {
         for (RexNode operand : call.getOperands()) {
             if (!Rexes.inputFields(List.of(operand)).isEmpty()) {
                 // Each candidate for a lookup join has such a comparison, which does not justify reading rows.
-                return 1 / distinct(rel, operand, !Exprs.contains(Rexes.toExpr(call), CorrelationRef.class::isInstance));
+                return 1
+                        / distinct(rel, operand, !Exprs.contains(Rexes.toExpr(call), CorrelationRef.class::isInstance));
             }
         }
         return EQUALITY;
@@ -151,9 +152,12 @@ final class Selectivity {
                         (x, y) -> Math.max(Math.max(x, y), Math.min(x * y, referencedRows)));
             } else {
                 result *= switch (conjunct.getKind()) {
-                    case OR -> Math.min(UNKNOWN, RelOptUtil.disjunctions(conjunct).stream()
-                            .mapToDouble(branch -> ofJoin(left, right, betweenSides(branch, leftFields)))
-                            .sum());
+                    case OR ->
+                        Math.min(
+                                UNKNOWN,
+                                RelOptUtil.disjunctions(conjunct).stream()
+                                        .mapToDouble(branch -> ofJoin(left, right, betweenSides(branch, leftFields)))
+                                        .sum());
                     case EQUALS, IS_NOT_DISTINCT_FROM -> EQUALITY;
                     case LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL -> RANGE;
                     default -> UNKNOWN;

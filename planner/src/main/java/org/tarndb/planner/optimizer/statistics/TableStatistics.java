@@ -274,13 +274,16 @@ public final class TableStatistics {
         }
         return OptionalDouble.of(estimate);
     }
+
     private double distinctInSample(TableDef table, int column) {
         Collection<Integer> frequencies = sampleFrequencies(table, column);
         double sampled = frequencies.stream().mapToInt(Integer::intValue).sum();
         double singletons = Collections.frequency(frequencies, 1);
         return sampled == 0
                 ? 1
-                : sampled * frequencies.size() / (sampled - singletons + singletons * sampled / Math.max(sampled, rows(table)));
+                : sampled
+                        * frequencies.size()
+                        / (sampled - singletons + singletons * sampled / Math.max(sampled, rows(table)));
     }
 
     /** Returns how often each value occurs in a sample. Hash codes stand in for the values, which may be large. */
