@@ -234,6 +234,9 @@ class LsmEngineTest {
         assertTransfers(0, 0, "SELECT id FROM (SELECT * FROM doc) d ORDER BY n DESC");
         assertTransfers(1, 0, "SELECT body FROM doc WHERE id = 3");
         assertTransfers(2, 0, "SELECT * FROM doc WHERE n % 10 = 1");
+        assertTransfers(2, 0, "SELECT * FROM doc ORDER BY n DESC LIMIT 2 OFFSET 5");
+        assertTransfers(3, 0, "SELECT length(body) FROM doc WHERE title <> '' ORDER BY -n LIMIT 3");
+        assertTransfers(2, 0, "SELECT * FROM doc ORDER BY id DESC LIMIT 2 OFFSET 5");
     }
 
     @ParameterizedTest
@@ -272,6 +275,17 @@ class LsmEngineTest {
         assertEquals(
                 remaining,
                 runs().stream().mapToLong(run -> files.contents(run).length).sum() / DOCUMENT_BYTES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ONLINE", ""})
+    void convertedLargeValuesStayOutsideTheirRows(String form) throws SQLException {
+        List<byte[]> bodies = loadDocuments("lsm");
+        run("ALTER TABLE doc ALTER body TYPE text USING encode(body, 'hex') " + form, "CHECKPOINT");
+        assertTransfers(0, 0, "SELECT max(title) FROM doc");
+        run("ALTER TABLE doc ALTER body TYPE bytea USING decode(body, 'hex'), ALTER id TYPE int USING id + 0 " + form);
+        reopen(files.crash(1));
+        assertDocuments(bodies);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.storage.version.NamedStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -292,6 +293,37 @@ class ClusterJobTest {
             for (Node node : cluster.nodes) {
                 assertEquals(JobPhase.DONE, statuses(node).get(0).phase(), () -> change + ": " + describeJobs(node));
             }
+        }
+    }
+
+    @Test
+    void followerThatLagsConvertsLargeValuesAtCutOver() {
+        Map<Long, Long> rows = new TreeMap<>();
+        for (long a = 0; a < 16; a++) {
+            rows.put(a, a);
+            cluster.leader().insert(a, a);
+        }
+        cluster.replicate();
+        Node slow = cluster.nodes.get(2);
+        holdJobs(slow);
+        TestDatabase db = cluster.leader().db;
+        transact(db::startConvertingLargeValues);
+        for (long i = 0; i < 60; i++) {
+            long a = i % 16;
+            long b = i;
+            rows.put(a, b);
+            cluster.write((unused, transaction) -> db.update(transaction, a, b));
+            round();
+        }
+        assertTrue(table(slow).completedJobId() != 0);
+        cluster.assertRows(rows);
+        for (Node node : cluster.nodes) {
+            assertEquals(
+                    rows.values().stream().filter(b -> b % 8 > 1).count(),
+                    NamedStore.allOf(node.db.database.confirmedVersion()).stream()
+                            .filter(named -> named.column() != null)
+                            .mapToLong(named -> named.store().size())
+                            .sum());
         }
     }
 

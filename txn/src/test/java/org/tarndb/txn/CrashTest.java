@@ -91,6 +91,7 @@ class CrashTest {
                     return 0;
                 });
             }),
+            db -> write(db, db::startConvertingLargeValues),
             db -> write(db, transaction -> db.insert(transaction, 6, 60L)),
             db -> db.database.close());
 

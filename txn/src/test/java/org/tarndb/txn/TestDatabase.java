@@ -3,6 +3,9 @@ package org.tarndb.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.ZoneOffset;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.ddl.TableAlteration;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -398,6 +401,13 @@ public final class TestDatabase implements AutoCloseable {
         return options.storage().memtableBytes() > 0
                 ? options
                 : options.withStorage(options.storage().withMemtableBytes(64 << 20));
+    }
+
+    /** Starts a job that converts the values of {@link #WITH_LARGE_VALUES} to another type. */
+    void startConvertingLargeValues(Transaction transaction) {
+        TableAlteration change = new TableAlteration.ChangeType(2, SqlType.varchar(99), ZoneOffset.UTC, null);
+        transaction.startJob(
+                "ALTER", Cancellation.never(), JobSettings.DEFAULT, scope -> scope.schema().alterTable(table(), change));
     }
 
     /** Returns options with the threshold for {@link #WITH_LARGE_VALUES}. */

@@ -26,6 +26,11 @@ public enum TestStorage {
         return applyTo(DatabaseOptions.defaults());
     }
 
+    /** Returns options under which most strings are stored outside their rows. */
+    public DatabaseOptions optionsWithLargeValues() {
+        return DatabaseOptions.defaults().withStorage(storage.withLargeValueBytes(2));
+    }
+
     public DatabaseOptions applyTo(DatabaseOptions options) {
         return options.withStorage(storage);
     }

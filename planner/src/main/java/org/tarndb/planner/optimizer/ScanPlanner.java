@@ -77,6 +77,10 @@ final class ScanPlanner {
         this.allowedPaths = allowedPaths;
     }
 
+    boolean hasLargeValues(TableDef table, int ordinal) {
+        return statistics.hasLargeValues(table, ordinal);
+    }
+
     /** Returns the columns and indexed expressions of a table. */
     TableTerms terms(CatalogTable table) {
         return statistics.terms(table.table());

@@ -1,5 +1,15 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.exec.scan.FetchValues;
+import org.tarndb.planner.exec.scan.TableColumns;
+import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.Project;
+import java.util.TreeMap;
+import java.util.SortedMap;
+import java.util.BitSet;
+import java.util.function.BiFunction;
 import org.apache.calcite.rel.RelNode;
 import org.tarndb.planner.exec.sort.SortedMerge;
 import java.util.ArrayList;
@@ -49,11 +59,12 @@ final class SortPlanner {
         double cost = input.source.cost();
         if (input.presorted < keys.size()) {
             if (fetchExpr != null) {
-                plan = TopN.of(plan, keys, input.presorted, offsetExpr, fetchExpr, false, rows);
+                plan = sortBeforeFetching(
+                        plan, keys, (source, by) -> TopN.of(source, by, input.presorted, offsetExpr, fetchExpr, false, rows));
                 return new Candidate(
                         plan, cost + Cost.topN(input.rows, Math.min(input.rows, fetch + offset)), isPrefix(required, keys));
             }
-            plan = new org.tarndb.planner.exec.sort.Sort(plan, keys, input.presorted);
+            plan = sortBeforeFetching(plan, keys, (source, by) -> new org.tarndb.planner.exec.sort.Sort(source, by, input.presorted));
             cost += Cost.sort(input.rows);
         }
         if (limited) {
@@ -61,6 +72,44 @@ final class SortPlanner {
         }
         boolean ordered = keys.isEmpty() && !limited ? input.source.ordered() : isPrefix(required, keys);
         return new Candidate(plan, cost, ordered);
+    }
+
+    /**
+     * Applies a sort to a plan. If that is a scan or its projection, the large values that neither the keys nor the
+     * conditions need are read after the sort.
+     */
+    private Plan sortBeforeFetching(Plan input, List<SortKey> keys, BiFunction<Plan, List<SortKey>, Plan> sort) {
+        if (!((input instanceof Project project ? project.input() : input) instanceof TableScan scan)
+                || scan.indexOnly()) {
+            return sort.apply(input, keys);
+        }
+        List<Expr> outputs = input instanceof Project project
+                ? project.expressions().stream().map(CompiledExpr::source).toList()
+                : Exprs.columns(scan.outputTypes(), 0);
+        BitSet needed = new BitSet();
+        keys.forEach(key -> Exprs.collectColumns(outputs.get(key.column()), needed));
+        if (scan.filter() != null) {
+            scan.filter().inputColumns().forEach(needed::set);
+        }
+        List<Integer> columns = new ArrayList<>(scan.columns());
+        SortedMap<Integer, Integer> fetched = new TreeMap<>();
+        for (int i = 0; i < columns.size(); i++) {
+            if (columns.get(i) >= 0 && !needed.get(i) && planner.scans().hasLargeValues(scan.table(), columns.get(i))) {
+                fetched.put(i, columns.set(i, TableColumns.ROW));
+            }
+        }
+        if (fetched.isEmpty() || outputs.stream().anyMatch(Exprs::isVolatile)) {
+            return sort.apply(input, keys);
+        }
+        TableScan rows = scan.withColumns(columns);
+        List<Expr> sorted = new ArrayList<>(Exprs.columns(rows.outputTypes(), 0));
+        List<SortKey> appendedKeys = new ArrayList<>();
+        for (SortKey key : keys) {
+            appendedKeys.add(new SortKey(sorted.size(), key.descending(), key.nullsFirst()));
+            sorted.add(outputs.get(key.column()));
+        }
+        return Project.of(
+                new FetchValues(sort.apply(Project.of(rows, sorted), appendedKeys), scan.table(), fetched), outputs);
     }
 
     /**

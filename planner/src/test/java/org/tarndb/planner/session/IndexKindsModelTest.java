@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.tarndb.txn.TestStorage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -60,7 +61,7 @@ class IndexKindsModelTest {
 
     private static final class Run implements AutoCloseable {
         final DeterministicScheduler scheduler = new DeterministicScheduler(5);
-        final InMemoryDatabase db = new InMemoryDatabase(scheduler);
+        final InMemoryDatabase db = new InMemoryDatabase(InMemoryDatabase.env(scheduler), TestStorage.MEMORY.optionsWithLargeValues());
         final Client client = db.connect();
         final Client builder = db.connect();
         final Random random;

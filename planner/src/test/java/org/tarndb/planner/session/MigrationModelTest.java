@@ -155,7 +155,7 @@ class MigrationModelTest {
                         Database.withJournal(
                                 "migrations",
                                 InMemoryDatabase.env(scheduler),
-                                TestStorage.forSeed(seed).options(),
+                                TestStorage.forSeed(seed).optionsWithLargeValues(),
                                 JobOptions.DEFAULT,
                                 journal),
                         SqlEngine.PlanningPath.SIMPLE_FIRST);

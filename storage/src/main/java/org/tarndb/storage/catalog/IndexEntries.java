@@ -224,7 +224,7 @@ public sealed class IndexEntries permits TaskEntries {
     }
 
     /** Returns the entry value for a row. */
-    public byte[] value(byte[] row) {
+    public byte[] value(byte[] row, byte[] rowKey) {
         RowLayout layout = included;
         if (layout == null) {
             return NO_VALUE;
@@ -238,8 +238,8 @@ public sealed class IndexEntries permits TaskEntries {
     }
 
     /** Returns whether two versions of a row have equal included columns. */
-    public boolean haveSameValue(byte[] before, byte[] after) {
-        return !hasValues() || Arrays.equals(value(before), value(after));
+    public boolean haveSameValue(byte[] before, byte[] after, byte[] rowKey) {
+        return !hasValues() || Arrays.equals(value(before, rowKey), value(after, rowKey));
     }
 
     /** Returns whether this is a hidden index of a {@linkplain JobDef job}. */

@@ -42,11 +42,15 @@ public record JobDef(
      * @param index the hidden index, whose shape refers to the columns of the job's target
      * @param rekeyed whether the entries end with the target's row key instead of the current one. Earlier tasks must
      *     have proven these keys unique.
+     * @param ordinal for {@link Kind#VALUES}, the column of the target
+     * @param largeValueBytes for {@link Kind#VALUES}, the size from which a value is large. It is equal on all nodes.
      */
     public record Task(
             @Stored(1) IndexDef index,
             @Stored(2) Kind kind,
-            @Stored(3) boolean rekeyed) {
+            @Stored(3) boolean rekeyed,
+            @Stored(4) int ordinal,
+            @Stored(5) int largeValueBytes) {
         /** The kind of entry that a task derives from each row. */
         public enum Kind {
             /** Nothing, or an error if the row violates a constraint of the target. */
@@ -54,7 +58,9 @@ public record JobDef(
             /** The converted row, which is also checked. */
             COPY,
             /** An index entry of the converted row. */
-            INDEX
+            INDEX,
+            /** The converted value of a column if it is large. The job's copy then refers to it by the row key. */
+            VALUES
         }
     }
 
@@ -100,6 +106,11 @@ public record JobDef(
         return conversion.target();
     }
 
+    /** Returns the tasks that hold the large values of this job's copy. */
+    public List<Task> valueTasks() {
+        return tasks.stream().filter(task -> task.kind == Task.Kind.VALUES).toList();
+    }
+
     public boolean isProvisional() {
         return completion == null;
     }
@@ -119,7 +130,7 @@ public record JobDef(
     /** Returns a copy in which the task with the ID of an index, if there is one, has that definition. */
     JobDef withIndex(IndexDef index) {
         List<Task> changed = tasks.stream()
-                .map(task -> task.index.id() == index.id() ? new Task(index, task.kind, task.rekeyed) : task)
+                .map(task -> task.index.id() == index.id() ? new Task(index, task.kind, task.rekeyed, task.ordinal, task.largeValueBytes) : task)
                 .toList();
         return new JobDef(id, conversion, changed, foreignKeyIds, stores, options, completion, filling);
     }

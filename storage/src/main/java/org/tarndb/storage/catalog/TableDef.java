@@ -85,7 +85,7 @@ public final class TableDef implements SchemaObject {
         this.completedJobId = builder.completedJobId;
         List<IndexEntries> mappings = new ArrayList<>();
         indexes.forEach(index -> mappings.add(new IndexEntries(this, index)));
-        jobs.forEach(job -> job.tasks().forEach(task -> mappings.add(new TaskEntries(this, job.conversion(), task))));
+        jobs.forEach(job -> job.tasks().forEach(task -> mappings.add(new TaskEntries(this, job, task))));
         this.entries = List.copyOf(mappings);
     }
 
@@ -172,6 +172,14 @@ public final class TableDef implements SchemaObject {
 
     public @Nullable JobDef job(long jobId) {
         return jobs.stream().filter(job -> job.id() == jobId).findFirst().orElse(null);
+    }
+
+    /** Returns the job that has a task. */
+    public JobDef jobOfTask(long taskId) {
+        return jobs.stream()
+                .filter(job -> job.tasks().stream().anyMatch(task -> task.index().id() == taskId))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns the conversion whose {@linkplain RowConversion#fill fills} every written row needs, or null. */

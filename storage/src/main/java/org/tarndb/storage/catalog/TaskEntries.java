@@ -1,5 +1,7 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.codec.RowLayout;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.JobDef.Task.Kind;
@@ -17,14 +19,18 @@ final class TaskEntries extends IndexEntries {
 
     private final TableDef source;
     private final RowConversion conversion;
+    private final JobDef.Task task;
+    private final List<JobDef.Task> valueTasks;
     private final Kind kind;
     private final boolean rekeyed;
     private volatile @Nullable Boolean usesFills;
 
-    TaskEntries(TableDef source, RowConversion conversion, JobDef.Task task) {
-        super(conversion.target(), task.index());
+    TaskEntries(TableDef source, JobDef job, JobDef.Task task) {
+        super(job.target(), task.index());
+        this.task = task;
+        this.valueTasks = job.valueTasks();
         this.source = source;
-        this.conversion = conversion;
+        this.conversion = job.conversion();
         this.kind = task.kind();
         this.rekeyed = task.rekeyed();
     }
@@ -56,7 +62,7 @@ final class TaskEntries extends IndexEntries {
 
     @Override
     public boolean hasValues() {
-        return kind == Kind.COPY || super.hasValues();
+        return kind == Kind.COPY || kind == Kind.VALUES || super.hasValues();
     }
 
     @Override
@@ -96,6 +102,9 @@ final class TaskEntries extends IndexEntries {
     @Override
     public byte @Nullable [] key(byte[] row) {
         byte[] converted = conversion.convert(row);
+        if (kind == Kind.VALUES) {
+            return isLarge(converted, task) ? NO_KEY : null;
+        }
         if (kind != Kind.INDEX) {
             conversion.check(converted);
         }
@@ -146,10 +155,34 @@ final class TaskEntries extends IndexEntries {
     }
 
     @Override
-    public byte[] value(byte[] row) {
-        return kind == Kind.COPY
-                ? LargeValue.detachAll(conversion.convert(row))
-                : hasValues() ? super.value(conversion.convert(row)) : NO_VALUE;
+    public byte[] value(byte[] row, byte[] rowKey) {
+        return switch (kind) {
+            case COPY -> withReferences(LargeValue.detachAll(conversion.convert(row)), rowKey);
+            case VALUES -> largeValue(conversion.convert(row), task, rowKey).toBytes();
+            case CHECK, INDEX -> hasValues() ? super.value(conversion.convert(row), rowKey) : NO_VALUE;
+        };
+    }
+
+    /** Replaces the values that other tasks of the job store. */
+    private byte[] withReferences(byte[] converted, byte[] rowKey) {
+        RowLayout layout = conversion.target().layout();
+        @Nullable Object[] values = null;
+        for (JobDef.Task column : valueTasks) {
+            if (isLarge(converted, column)) {
+                values = values == null ? layout.decodeInline(converted) : values;
+                values[column.ordinal()] = largeValue(converted, column, rowKey).detach();
+            }
+        }
+        return values == null ? converted : layout.encode(values);
+    }
+
+    private boolean isLarge(byte[] converted, JobDef.Task column) {
+        return conversion.target().layout().inlineBytes(converted, column.ordinal()) >= column.largeValueBytes();
+    }
+
+    private LargeValue largeValue(byte[] converted, JobDef.Task column, byte[] rowKey) {
+        TableDef target = conversion.target();
+        return target.layout().toLargeValue(converted, column.ordinal(), target.columnId(column.ordinal()), rowKey);
     }
 
     @Override

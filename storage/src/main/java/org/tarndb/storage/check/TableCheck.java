@@ -232,7 +232,7 @@ public final class TableCheck {
             }
             byte[] row = version.largeValues().attach(index, rows.value());
             byte[] entry = index.entry(row, rows.key());
-            difference += entry == null ? 0 : hash(entry, index.value(row));
+            difference += entry == null ? 0 : hash(entry, index.value(row, rows.key()));
         }
         for (Cursor<byte[]> entries = indexVersion.entries().cursor(KeyRange.all()); entries.next(); ) {
             count = countAndCheckCancellation(count);
@@ -282,7 +282,7 @@ public final class TableCheck {
     private void compare(IndexEntries index, Cursor<byte[]> row, byte @Nullable [] value, Problems problems) {
         if (value == null) {
             problems.add("row " + table.describeKey(row.key()) + " has no entry");
-        } else if (!Arrays.equals(value, index.value(version.largeValues().attach(index, row.value())))) {
+        } else if (!Arrays.equals(value, index.value(version.largeValues().attach(index, row.value()), row.key()))) {
             problems.add(
                     "included values in the entry of row " + table.describeKey(row.key()) + " do not match the row");
         }

@@ -90,7 +90,7 @@ public final class RowLayout implements RowReader {
     }
 
     private int valuesEnd(byte[] row) {
-        return (schemaId(row) == schemaId ? current : oldSchemaReader(row).stored()).valuesEnd(row);
+        return format(row).valuesEnd(row);
     }
 
     /**
@@ -248,14 +248,25 @@ public final class RowLayout implements RowReader {
         return bytes;
     }
 
-    /** Returns the size of a variable-width value that a row of the current schema contains itself, and otherwise 0. */
+    /** Returns the size of a variable-width value that the row itself contains, and otherwise 0. */
     public int inlineBytes(byte[] row, int column) {
-        return schemaId(row) == schemaId ? current.inlineBytes(row, column) : 0;
+        int stored = storedColumn(row, column);
+        return stored < 0 ? 0 : format(row).inlineBytes(row, stored);
+    }
+
+    private int storedColumn(byte[] row, int column) {
+        return schemaId(row) == schemaId ? column : oldSchemaReader(row).sources[column];
+    }
+
+    private RowFormat format(byte[] row) {
+        return schemaId(row) == schemaId ? current : oldSchemaReader(row).stored();
     }
 
     /** Returns a value that has {@link #inlineBytes} as an attached large value with a key. */
     public LargeValue toLargeValue(byte[] row, int column, int columnId, byte[] key) {
-        return LargeValue.of(columnId, key, row, current.variableStart(row, column), current.variableEnd(row, column));
+        int stored = storedColumn(row, column);
+        RowFormat format = format(row);
+        return LargeValue.of(columnId, key, row, format.variableStart(row, stored), format.variableEnd(row, stored));
     }
 
     /** Decodes a row like {@link #decode}, but returns each {@link LargeValue} as such, for {@link #encode} to keep. */

@@ -51,11 +51,14 @@ public final class LargeValues {
                 : new LargeValues(stores.with(columnId, store == SortedStore.empty() ? null : store));
     }
 
-    /** Returns a copy without the values of the columns that a definition lacks. */
+    /**
+     * Returns a copy without the values of the columns that a definition has lost. Keeps those of later columns, which
+     * a cut-over adopts before its changes create them.
+     */
     public LargeValues retainColumns(TableDef table) {
         LargeValues result = this;
         for (int columnId : columnIds()) {
-            result = table.ordinalOfId(columnId) < 0 ? result.with(columnId, SortedStore.empty()) : result;
+            result = columnId <= table.lastColumnId() && table.ordinalOfId(columnId) < 0 ? result.with(columnId, SortedStore.empty()) : result;
         }
         return result;
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -249,8 +250,11 @@ public final class ChangeApplier {
         TableDef table = Objects.requireNonNull(version.catalog().table(cutOver.tableId()));
         TableVersion data = requireTable(version, table.id());
         Long copyId = cutOver.lastJobIn(table).stores().get(table.id());
-        if (copyId != null && !Objects.requireNonNull(data.index(copyId)).isComplete()) {
-            data = data.withIndex(load(table, Objects.requireNonNull(table.index(copyId)), data));
+        for (JobDef.Task task : copyId == null ? List.<JobDef.Task>of() : table.jobOfTask(copyId).tasks()) {
+            if ((task.kind() == JobDef.Task.Kind.COPY || task.kind() == JobDef.Task.Kind.VALUES)
+                    && !Objects.requireNonNull(data.index(task.index().id())).isComplete()) {
+                data = data.withIndex(load(table, task.index(), data));
+            }
         }
         return cutOver.applyTo(table, data);
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.ddl;
 
+import org.tarndb.storage.version.LargeValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -451,10 +452,8 @@ public sealed interface CatalogChange {
                                 + task.entries().size() + " rows instead of "
                                 + before.rows().size());
                     }
-                    after = after.withRows(task.entries());
-                    for (int columnId : lastJobIn(table).conversion().rewrittenColumnIds()) {
-                        after = after.withLargeValues(after.largeValues().with(columnId, SortedStore.empty()));
-                    }
+                    after = after.withRows(task.entries())
+                            .withLargeValues(valuesOfCopy(table.jobOfTask(task.indexId()), before));
                 } else if (task.isComplete()) {
                     after = after.withIndex(new IndexVersion(store.getKey(), task.entries(), BuildCursor.END));
                 } else {
@@ -462,6 +461,18 @@ public sealed interface CatalogChange {
                 }
             }
             return after;
+        }
+
+        private static LargeValues valuesOfCopy(JobDef job, TableVersion before) {
+            LargeValues values = before.largeValues();
+            for (int columnId : job.conversion().rewrittenColumnIds()) {
+                values = values.with(columnId, SortedStore.empty());
+            }
+            for (JobDef.Task task : job.valueTasks()) {
+                IndexVersion converted = Objects.requireNonNull(before.index(task.index().id()));
+                values = values.with(job.target().columnId(task.ordinal()), converted.entries());
+            }
+            return values;
         }
     }
 }

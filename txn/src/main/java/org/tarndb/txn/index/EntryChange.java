@@ -37,8 +37,8 @@ public record EntryChange(byte @Nullable [] removedKey, byte @Nullable [] writte
             return oldKey == null ? null : new EntryChange(oldKey, null, IndexEntries.NO_VALUE, false);
         }
         if (oldRow == null || !Arrays.equals(oldKey, newKey)) {
-            return new EntryChange(oldKey, newKey, index.value(newRow), false);
+            return new EntryChange(oldKey, newKey, index.value(newRow, rowKey), false);
         }
-        return index.haveSameValue(oldRow, newRow) ? null : new EntryChange(null, newKey, index.value(newRow), true);
+        return index.haveSameValue(oldRow, newRow, rowKey) ? null : new EntryChange(null, newKey, index.value(newRow, rowKey), true);
     }
 }

@@ -214,9 +214,9 @@ public final class IndexLoader implements AutoCloseable {
             target.checkKeyLength(writer.length(), index.table().name().toString());
         }
         if (presorted != null) {
-            presorted.add(writer.buffer(), 0, writer.length(), index.value(row));
+            presorted.add(writer.buffer(), 0, writer.length(), index.value(row, rowKey));
         } else {
-            sorter.add(writer.buffer(), 0, writer.length(), withValues ? index.value(row) : null);
+            sorter.add(writer.buffer(), 0, writer.length(), withValues ? index.value(row, rowKey) : null);
         }
         entriesRead++;
     }

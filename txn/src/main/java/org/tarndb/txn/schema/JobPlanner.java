@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.storage.version.TableVersion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -130,6 +131,7 @@ final class JobPlanner {
                 target.primaryKeyIndex().withName(target.name().name()).withShape(new IndexShape(List.of(), false));
         if (!newSteps.isEmpty()) {
             stores.put(target.id(), addTask(rows, Task.Kind.COPY, rekeyed));
+            planLargeValues(rows);
         } else if (!checks.isEmpty()
                 || IntStream.range(0, target.columns().size()).anyMatch(this::mayHaveNulls)) {
             addTask(rows, Task.Kind.CHECK, false);
@@ -216,8 +218,24 @@ final class JobPlanner {
                 shape,
                 index.constraint() && shape.unique(),
                 IndexState.BUILDING);
-        tasks.add(new Task(hidden, kind, rekeyed));
+        tasks.add(new Task(hidden, kind, rekeyed, 0, 0));
         return hidden.id();
+    }
+
+    /** Adds a task for each converted column that may get large values, if the table has any so far. */
+    private void planLargeValues(IndexDef rows) {
+        TableVersion data = Objects.requireNonNull(statement.tip().table(target.id()));
+        int largeBytes = statement.transaction().context().stores.largeValueBytes();
+        for (int i = 0; i < target.columns().size(); i++) {
+            int number = target.columnNumber(i);
+            if (target.columns().get(i).type().width() <= 0
+                    && steps.stream().anyMatch(step -> step.rewrites(number))
+                    && !data.largeValues().stores().isEmpty()) {
+                IndexDef hidden = new IndexDef(
+                        schema.nextId(), rows.name(), target.id(), rows.shape(), false, IndexState.BUILDING);
+                tasks.add(new Task(hidden, Task.Kind.VALUES, false, i, largeBytes));
+            }
+        }
     }
 
     private boolean isRewritten(long columnNumber) {

@@ -425,7 +425,7 @@ public final class TransactionState extends ActiveTransaction {
         for (Cursor<byte[]> row = rows.cursor(KeyRange.all()); row.next(); ) {
             byte[] key = row.value() == WriteSet.DELETED ? null : index.keyIfComputable(row.value());
             if (key != null) {
-                bytes += INDEX_ENTRY_BYTES + key.length + row.key().length + index.value(row.value()).length;
+                bytes += INDEX_ENTRY_BYTES + key.length + row.key().length + index.value(row.value(), row.key()).length;
             }
         }
         return bytes;

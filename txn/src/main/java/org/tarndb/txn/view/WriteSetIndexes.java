@@ -131,7 +131,7 @@ public final class WriteSetIndexes {
         try {
             byte[] entry = index.entry(row, rowKey);
             if (entry != null) {
-                entries.insert(entry, index.value(row));
+                entries.insert(entry, index.value(row, rowKey));
             }
             return true;
         } catch (TarnException e) {

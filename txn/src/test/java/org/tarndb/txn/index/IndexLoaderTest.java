@@ -91,7 +91,7 @@ class IndexLoaderTest {
         NavigableMap<byte[], byte[]> expected = new TreeMap<>(Arrays::compareUnsigned);
         Cursor<byte[]> cursor = rows.cursor(KeyRange.all());
         while (cursor.next()) {
-            expected.put(index.entry(cursor.value(), cursor.key()), index.value(cursor.value()));
+            expected.put(index.entry(cursor.value(), cursor.key()), index.value(cursor.value(), cursor.key()));
         }
         return expected;
     }

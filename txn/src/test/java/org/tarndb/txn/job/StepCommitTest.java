@@ -199,7 +199,7 @@ class StepCommitTest {
         while (row.next()) {
             byte[] entry = state.entries().entry(row.value(), row.key());
             assertNotNull(entry);
-            entries.add(entry, state.entries().value(row.value()));
+            entries.add(entry, state.entries().value(row.value(), row.key()));
         }
         StepTree tree =
                 new StepTree(StoreSpace.HEAP, true, BuildState.upTo(BuildCursor.END), state.rows(), entries.build());

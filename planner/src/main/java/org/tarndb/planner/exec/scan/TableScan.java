@@ -42,6 +42,10 @@ public record TableScan(
         columns = List.copyOf(columns);
     }
 
+    public TableScan withColumns(List<Integer> changed) {
+        return new TableScan(table, index, indexOnly, changed, bounds, order, filter, estimatedRows);
+    }
+
     /** Returns the same scan, but only of the first key with each value of some leading key parts. */
     public TableScan withGroupParts(int parts, double rows) {
         ScanOrder loose = new ScanOrder(order.descending(), 0, false, parts);

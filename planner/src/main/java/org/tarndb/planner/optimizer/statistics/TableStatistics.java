@@ -218,6 +218,11 @@ public final class TableStatistics {
         return counts.computeIfAbsent(table, t -> (double) view(t).estimate());
     }
 
+    /** Returns whether a column has values that are stored outside their rows. */
+    public boolean hasLargeValues(TableDef table, int ordinal) {
+        return !view(table).largeValues().store(table.columnId(ordinal)).isEmpty();
+    }
+
     /** Returns the number of rows in a range of an index, or of the primary key if {@code index} is null. */
     public double rows(TableDef table, @Nullable IndexDef index, KeyRange range) {
         TableView rows = view(table);
