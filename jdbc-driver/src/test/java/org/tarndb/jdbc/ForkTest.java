@@ -58,6 +58,21 @@ class ForkTest {
     }
 
     @Test
+    void largeValuesAreIndependent() throws SQLException {
+        run(template, "CREATE TABLE doc (id int PRIMARY KEY, body text)");
+        run(template, "INSERT INTO doc VALUES (1, repeat('a', 5000))");
+        run(template, "ALTER TABLE doc ALTER id TYPE int USING id + 1 ONLINE");
+        try (Connection fork = connect(";template=" + name)) {
+            run(template, "DELETE FROM doc");
+            for (int i = 0; i < 20; i++) {
+                run(fork, "BEGIN; INSERT INTO doc VALUES (1, repeat('b', 6000)); COMMIT");
+                run(fork, "DELETE FROM doc WHERE id = 1");
+            }
+            assertEquals(List.of(5000), column(fork, "SELECT length(body) FROM doc"));
+        }
+    }
+
+    @Test
     void domainsAreIndependent() throws SQLException {
         run(template, "CREATE DOMAIN d AS int CONSTRAINT positive CHECK (VALUE > 0); CREATE TABLE u (v d)");
         try (Connection fork = connect(";template=" + name)) {

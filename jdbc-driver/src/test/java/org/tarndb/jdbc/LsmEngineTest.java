@@ -271,7 +271,8 @@ class LsmEngineTest {
             TRUNCATE doc                             | 0""")
     void freesTheSpaceOfDeadLargeValues(String sql, int remaining) throws SQLException {
         loadDocuments("lsm");
-        run(sql, "VACUUM doc");
+        run(sql);
+        scheduler.awaitUninterruptibly(new Signal(), scheduler.deadlineAfter(TimeUnit.SECONDS.toNanos(5)));
         assertEquals(
                 remaining,
                 runs().stream().mapToLong(run -> files.contents(run).length).sum() / DOCUMENT_BYTES);
@@ -286,6 +287,32 @@ class LsmEngineTest {
         run("ALTER TABLE doc ALTER body TYPE bytea USING decode(body, 'hex'), ALTER id TYPE int USING id + 0 " + form);
         reopen(files.crash(1));
         assertDocuments(bodies);
+    }
+
+    @Test
+    void historyKeepsItsLargeValues() throws SQLException {
+        loadDocuments("lsm");
+        run("SET DATABASE RETENTION INTERVAL '1' HOUR");
+        long csn = database.confirmedVersion().csn();
+        List<String> before = column("SELECT md5(body) FROM doc ORDER BY n");
+        run("UPDATE doc SET body = body || body WHERE n < 5", "DELETE FROM doc WHERE n > 10", "VACUUM");
+        assertEquals(before, column("SELECT md5(body) FROM doc AS OF CSN " + csn + " ORDER BY n"));
+    }
+
+    @Test
+    void largeValuesDoNotEvictOtherBlocks() throws SQLException {
+        load(0, 100);
+        run("CREATE TABLE doc AS SELECT repeat(i::text, 5000) FROM generate_series(1, 9) i, generate_series(1, 9) j");
+        run("VACUUM");
+        column("SELECT pad FROM t WHERE id = 7");
+        column("SELECT * FROM doc");
+        assertEquals(0, blocksReadBy("SELECT pad FROM t WHERE id = 7"));
+    }
+
+    private long blocksReadBy(String sql) throws SQLException {
+        long before = metric("lsm.reads");
+        column(sql);
+        return metric("lsm.reads") - before;
     }
 
     @Test

@@ -131,6 +131,11 @@ final class Block extends Page {
     }
 
     @Override
+    boolean isLargeValue() {
+        return size == 1 && valueOffsets[1] >= RunFileWriter.BLOCK_BYTES;
+    }
+
+    @Override
     long heapBytes() {
         return OVERHEAD_BYTES + (2L * size + children.length) * Integer.BYTES + keys.length + values.length;
     }

@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
  * <p>A cached page is stored in a slot of its parent, so a hit needs no hash lookup and no lock (pointer swizzling; V.
  * Leis et al., "LeanStore", ICDE 2018). Eviction uses the CLOCK algorithm and only clears the slot, so a reader can keep
  * using an evicted page.
+ *
+ * <p>Pages that hold one large value have their own clock, and are evicted first while they fill more than a quarter of
+ * the cache. Reading many such values therefore does not evict the working set.
  */
 public final class BlockCache {
     private record Entry(RunFile file, Page page, @Nullable Page[] slots, int slot) {}
+
+    private static final int LARGE_SHARE_DIVISOR = 4;
 
     private final long capacityBytes;
 
@@ -24,7 +29,14 @@ public final class BlockCache {
     private final Queue<Entry> clock = new LinkedList<>();
 
     @GuardedBy("this")
+    @SuppressWarnings("JdkObsolete")
+    private final Queue<Entry> largeClock = new LinkedList<>();
+
+    @GuardedBy("this")
     private long sizeBytes;
+
+    @GuardedBy("this")
+    private long largeBytes;
 
     public BlockCache(long capacityBytes) {
         this.capacityBytes = capacityBytes;
@@ -42,24 +54,35 @@ public final class BlockCache {
         if (slots[slot] != null || page.heapBytes() > capacityBytes / 2) {
             return;
         }
-        for (int chances = clock.size(); sizeBytes + page.heapBytes() > capacityBytes; chances--) {
-            Entry oldest = clock.element();
+        long addedLargeBytes = page.isLargeValue() ? page.heapBytes() : 0;
+        for (int chances = clock.size() + largeClock.size(); sizeBytes + page.heapBytes() > capacityBytes; chances--) {
+            boolean evictsLarge = clock.isEmpty()
+                    || (!largeClock.isEmpty() && largeBytes + addedLargeBytes > capacityBytes / LARGE_SHARE_DIVISOR);
+            Queue<Entry> queue = evictsLarge ? largeClock : clock;
+            Entry oldest = queue.element();
             if (oldest.page.referenced && chances > 0) {
                 oldest.page.referenced = false;
-                clock.add(oldest);
+                queue.add(oldest);
             } else {
                 release(oldest);
             }
-            clock.remove();
+            queue.remove();
         }
-        clock.add(new Entry(file, page, slots, slot));
+        (page.isLargeValue() ? largeClock : clock).add(new Entry(file, page, slots, slot));
+        largeBytes += addedLargeBytes;
         sizeBytes += page.heapBytes();
         slots[slot] = page;
     }
 
     /** Evicts the pages of deleted runs and closed databases. */
     synchronized void evictClosedFiles() {
-        for (Iterator<Entry> entries = clock.iterator(); entries.hasNext(); ) {
+        evictClosedFiles(clock);
+        evictClosedFiles(largeClock);
+    }
+
+    @GuardedBy("this")
+    private void evictClosedFiles(Queue<Entry> queue) {
+        for (Iterator<Entry> entries = queue.iterator(); entries.hasNext(); ) {
             Entry entry = entries.next();
             if (entry.file.closed) {
                 release(entry);
@@ -72,5 +95,6 @@ public final class BlockCache {
     private void release(Entry entry) {
         entry.slots[entry.slot] = null;
         sizeBytes -= entry.page.heapBytes();
+        largeBytes -= entry.page.isLargeValue() ? entry.page.heapBytes() : 0;
     }
 }

@@ -9,4 +9,9 @@ abstract sealed class Page permits Block, BloomFilter {
     boolean referenced;
 
     abstract long heapBytes();
+
+    /** Returns whether the page is a data block that one value fills. */
+    boolean isLargeValue() {
+        return false;
+    }
 }

@@ -12,7 +12,7 @@ import org.tarndb.storage.format.FileSection;
 /** A sequential writer for one run file. Not thread-safe. */
 final class RunFileWriter {
     /** The size at which a data block or an index block ends. Small blocks keep uncached point reads cheap. */
-    private static final int BLOCK_BYTES = 4 << 10;
+    static final int BLOCK_BYTES = 4 << 10;
 
     /** Bounds the filter of a partition to about the size of a block. */
     private static final int MAX_FILTER_KEYS = 4096;
