@@ -1,16 +1,11 @@
 package org.tarndb.planner.optimizer;
 
-import java.util.function.Function;
-import org.tarndb.planner.exec.setop.UnionAll;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.planner.expr.Call;
-import org.tarndb.planner.exec.scan.ScanOrder;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -18,13 +13,22 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.scan.AdaptiveScan;
 import org.tarndb.planner.exec.scan.EntryColumns;
+import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.scan.TableColumns;
+import org.tarndb.planner.exec.setop.UnionAll;
+import org.tarndb.planner.exec.sort.Sort;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.optimizer.predicate.ImplicationProver;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.ScanConditions;
@@ -34,6 +38,7 @@ import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * The choice of an access path for a table.
@@ -52,6 +57,9 @@ final class ScanPlanner {
 
     /** The cost of each value of a skipped part, which the guard and the scan both find and then search. */
     private static final double SKIP_COST = 10 * Cost.SEEK;
+
+    /** The largest part of a table that a search for the value of a subquery is assumed to read. */
+    private static final double SUBQUERY_FRACTION = 0.05;
 
     /** The number of cursors that a scan may keep open. */
     private static final double MAX_MERGED = 1000;
@@ -86,6 +94,19 @@ final class ScanPlanner {
         return statistics.terms(table.table());
     }
 
+    /**
+     * An access path.
+     *
+     * @param fullCost the cost of returning all rows
+     * @param rowCost the cost of reading one row
+     */
+    private record Path(Candidate candidate, double fullCost, double rowCost) {
+        /** Returns the cost of the first rows if the limit does not help. */
+        double worstCost() {
+            return fullCost + (candidate.ordered() ? 0 : Cost.sort(candidate.rows()));
+        }
+    }
+
     /** The inputs shared by all access paths for one scan. */
     private record Request(
             TableScan scan,
@@ -100,6 +121,15 @@ final class ScanPlanner {
 
         List<Integer> columns() {
             return fields.stream().map(source::column).toList();
+        }
+
+        /** Returns the required order in terms of the output columns, or null if it involves an expression. */
+        @Nullable
+        List<SortKey> outputOrder() {
+            List<SortKey> order = required.order().stream()
+                    .map(key -> new SortKey(fields.indexOf(key.column()), key.descending(), key.nullsFirst()))
+                    .toList();
+            return order.stream().allMatch(key -> key.column() >= 0) ? order : null;
         }
 
         /** Returns the scan columns, with UNUSED in place of those that neither the filter nor the parent reads. */
@@ -146,15 +176,17 @@ final class ScanPlanner {
                 .thenComparingInt(access -> access.unused().size()));
         ScanConditions conditions = ScanConditions.of(request.conjuncts, terms(request.source));
         double resultRows = statistics.rows(request.table())
-                * (request.conjuncts.isEmpty() ? 1 : estimator.selectivity(request.scan, Rexes.toRex(Logical.and(request.conjuncts))));
-        List<Candidate> paths = new ArrayList<>();
+                * (request.conjuncts.isEmpty()
+                        ? 1
+                        : estimator.selectivity(request.scan, Rexes.toRex(Logical.and(request.conjuncts))));
+        List<Path> paths = new ArrayList<>();
         for (KeyAccess access : searches) {
             addPath(request, conditions, access, resultRows, paths);
             if (access.isUniqueLookup() && !paths.isEmpty()) {
-                return paths.get(0);
+                return paths.get(0).candidate;
             }
         }
-        if (JoinPlanner.cheapest(paths, request.required).cost() > CHEAP) {
+        if (cheapest(paths, request).candidate.cost() > CHEAP) {
             for (KeyAccess access : searches) {
                 KeyAccess skip = access.unused().isEmpty() ? null : conditions.skipScan(access.table(), access.index());
                 if (skip != null && keys.prefixes(skip, skip.listedParts() + 1) <= MAX_SKIPPED_VALUES) {
@@ -162,14 +194,39 @@ final class ScanPlanner {
                 }
             }
         }
-        return JoinPlanner.cheapest(paths, request.required);
+        return withFallback(
+                request, cheapest(paths, request), Collections.min(paths, Comparator.comparingDouble(Path::worstCost)));
+    }
+
+    private static Path cheapest(List<Path> paths, Request request) {
+        return Collections.min(
+                paths,
+                Comparator.comparingDouble(
+                        path -> ProjectFilterPlanner.costWithSort(path.candidate, request.required)));
+    }
+
+    /** Bounds the cost of a path that is cheap only if its filter soon finds enough rows for a limit. */
+    private static Candidate withFallback(Request request, Path best, Path safest) {
+        List<SortKey> order = request.outputOrder();
+        if (!(best.candidate.plan() instanceof org.tarndb.planner.exec.scan.TableScan scan)
+                || scan.filter() == null
+                || Exprs.isVolatile(scan.filter().source())
+                || !best.candidate.ordered()
+                || best.fullCost < 2 * Math.max(safest.worstCost(), CHEAP)
+                || order == null) {
+            return best.candidate;
+        }
+        Plan other = safest.candidate.ordered() ? safest.candidate.plan() : new Sort(safest.candidate.plan(), order);
+        long maxRejected = Math.round(Math.max(safest.worstCost() / 4, best.candidate.cost()) / best.rowCost);
+        return new Candidate(new AdaptiveScan(scan, maxRejected, other), best.candidate.cost(), true);
     }
 
     private void addPath(
-            Request request, ScanConditions conditions, KeyAccess access, double resultRows, List<Candidate> paths) {
+            Request request, ScanConditions conditions, KeyAccess access, double resultRows, List<Path> paths) {
         IndexDef index = access.index();
-        ScanOrder order =
-                new OrderMatcher(access, terms(request.source), conditions.fixedTerms(), request.required.order()).match();
+        ScanOrder order = new OrderMatcher(
+                        access, terms(request.source), conditions.fixedTerms(), request.required.order())
+                .match();
         boolean narrows = index == null || access.isBounded() || !index.coversAllRows();
         if (narrows && (order == null || order.merges())) {
             addPath(request, access, null, resultRows, paths);
@@ -183,17 +240,21 @@ final class ScanPlanner {
 
     /** Adds the path for a search. {@code order} is null if the path does not provide the required order. */
     private void addPath(
-            Request request, KeyAccess access, @Nullable ScanOrder order, double resultRows, List<Candidate> paths) {
+            Request request, KeyAccess access, @Nullable ScanOrder order, double resultRows, List<Path> paths) {
         IndexDef index = access.index();
         double scanned = keys.rows(access);
         double result = Math.min(resultRows, scanned);
         Expr filter = access.residual().isEmpty()
                 ? null
                 : Exprs.remapColumns(Logical.and(access.residual()), request.fields::indexOf);
-        double read = scanned;
+        // The value of a subquery is unknown, and an index loses much less by a wrong guess than a table scan does.
+        boolean usesSubquery = access.bounds().stream()
+                .flatMap(Sargable::values)
+                .anyMatch(value -> Exprs.contains(value, Subquery.class::isInstance));
+        double read = usesSubquery ? Math.min(scanned, SUBQUERY_FRACTION * statistics.rows(request.table())) : scanned;
         if (order != null && request.required.rows() < result) {
             double risk = access.unused().isEmpty() ? 0 : FILTER_RISK;
-            read = Math.min(scanned, request.required.rows() * (scanned / result + risk));
+            read = Math.min(read, request.required.rows() * (scanned / result + risk));
         }
         ScanOrder direction = order == null ? ScanOrder.FORWARD : order;
         List<Integer> used = request.columnsUsed(access.residual());
@@ -207,27 +268,32 @@ final class ScanPlanner {
                 + (filter == null ? 0 : Cost.EVALUATE)
                 + (direction.merges() ? Cost.HASH_PROBE : 0);
         double seek = access.isSkipScan() ? SKIP_COST : Cost.SEEK;
-        double cost = keys.seeks(access) * seek * random
-                + (index == null && access.isUniqueLookup() ? 0 : read * perRow);
+        double startup = keys.seeks(access) * seek * random;
+        double cost = startup + (index == null && access.isUniqueLookup() ? 0 : read * perRow);
         if (allowedPaths.allows(plan)) {
-            paths.add(new Candidate(request.source.applyAsOf(plan), cost, order != null));
+            Candidate candidate = new Candidate(request.source.applyAsOf(plan), cost, order != null);
+            paths.add(new Path(candidate, startup + scanned * perRow, perRow));
         }
     }
 
     /**
      * Turns a plan into a loose index scan, which returns at least the first row of each group. Returns null unless
-     * the plan only selects columns from an unfiltered scan whose key includes the grouping columns.
+     * the plan only projects the rows of an unfiltered scan whose key includes the grouping columns.
      */
     @Nullable
     Candidate firstOfEachGroup(Plan plan, List<Integer> groupColumns) {
-        List<Integer> selected = ProjectFilterPlanner.projectedColumns(plan);
-        if (selected != null) {
-            Candidate input = firstOfEachGroup(
-                    plan.inputs().get(0),
-                    groupColumns.stream().map(selected::get).toList());
+        if (plan instanceof Project project) {
+            List<Expr> outputs =
+                    project.expressions().stream().map(CompiledExpr::source).toList();
+            List<Integer> columns = groupColumns.stream()
+                    .map(column -> outputs.get(column) instanceof ColumnRef source ? source.index() : -1)
+                    .toList();
+            Candidate input = columns.contains(-1) || outputs.stream().anyMatch(Exprs::isVolatile)
+                    ? null
+                    : firstOfEachGroup(project.input(), columns);
             return input == null
                     ? null
-                    : new Candidate(ProjectFilterPlanner.selectColumns(input.plan(), selected), input.cost(), true);
+                    : new Candidate(new Project(input.plan(), project.expressions()), input.cost(), true);
         }
         if (!(plan instanceof org.tarndb.planner.exec.scan.TableScan scan)
                 || scan.filter() != null
@@ -249,7 +315,7 @@ final class ScanPlanner {
             parts = Math.max(parts, part + 1);
         }
         double groups = Math.max(1, scan.estimatedRows() / statistics.rowsPerValue(scan.table(), index, parts));
-        double cost = groups * (2 * Cost.SEEK + Cost.FETCH) * Cost.randomAccess(statistics.rows(scan.table()));
+        double cost = groups * SKIP_COST / 2 * Cost.randomAccess(statistics.rows(scan.table()));
         return new Candidate(scan.withGroupParts(parts, groups), cost, true);
     }
 
@@ -284,12 +350,10 @@ final class ScanPlanner {
             return;
         }
         RequiredProperties required = request.required;
-        List<SortKey> order = required.order().stream()
-                .map(key -> new SortKey(request.fields.indexOf(key.column()), key.descending(), key.nullsFirst()))
-                .toList();
+        List<SortKey> order = request.outputOrder();
         List<Candidate> unordered = new ArrayList<>();
         List<Candidate> ordered = new ArrayList<>();
-        boolean mayMerge = required.hasOrder() && order.stream().allMatch(key -> key.column() >= 0);
+        boolean mayMerge = required.hasOrder() && order != null;
         double cost = 0;
         for (int i = 0; i < branches.size(); i++) {
             List<Expr> conjuncts = new ArrayList<>(request.conjuncts);
@@ -315,7 +379,7 @@ final class ScanPlanner {
         }
         paths.add(new Candidate(
                 new UnionAll(unordered.stream().map(Candidate::plan).toList()), cost, !required.hasOrder()));
-        if (mayMerge) {
+        if (mayMerge && order != null) {
             paths.add(SortPlanner.merge(ordered, required.withOrder(order)));
         }
     }

@@ -1,7 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.prepare.PlanVariants;
-import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +17,12 @@ import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
+import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.security.ErrorRedaction;
@@ -223,7 +224,7 @@ public final class SqlEngine implements AutoCloseable {
         planned = planVariant(session, parsed, view, context, new PlanVariants());
         // A plan for a catalog with uncommitted changes is of no use to other sessions.
         if (!(parsed.statement() instanceof SessionStatement)
-                && view.catalog() == database.confirmed().catalog()) {
+                && planned.isBoundTo(database.confirmed().catalog())) {
             parsed.setPlan(planned);
         }
         return planned;
@@ -242,13 +243,15 @@ public final class SqlEngine implements AutoCloseable {
         try {
             PrivilegeCollector privileges = new PrivilegeCollector();
             PlanGuards guards = new PlanGuards(view, context);
+            StatementPlan plan =
+                    new StatementPlanner(session, parsed, view, context, privileges, guards).plan(parsed.statement());
             return PlannedStatement.of(
-                    new StatementPlanner(session, parsed, view, context, privileges, guards).plan(parsed.statement()),
+                    plan,
                     context.parameterTargets(),
                     view,
                     context.snapshotSources(),
                     privileges.result(),
-                    guards.toList(),
+                    guards.neededBy(plan.operators()),
                     variants);
         } catch (StackOverflowError e) {
             // The nesting limits assume a thread stack of the default size. Planning changes no shared state.

@@ -25,14 +25,14 @@ import org.tarndb.storage.type.SqlType;
 
 /**
  * A hash-based UNION, INTERSECT or EXCEPT. The inputs must have the same column types and are combined from left to
- * right. NULLs compare as equal.
+ * right. NULLs compare as equal. UNION returns rows as it reads them, and with one input it only removes duplicates.
  *
  * @param all whether to preserve duplicates, as in INTERSECT ALL
  */
 public record SetOperation(SetKind kind, boolean all, List<Plan> inputs, double estimatedRows) implements Plan {
     public SetOperation {
         inputs = List.copyOf(inputs);
-        if (inputs.size() < 2) {
+        if (inputs.size() < (kind == SetKind.UNION ? 1 : 2)) {
             throw new IllegalArgumentException("set operation requires at least two inputs");
         }
     }
@@ -44,7 +44,7 @@ public record SetOperation(SetKind kind, boolean all, List<Plan> inputs, double 
 
     @Override
     public String describe() {
-        return kind + (all ? " ALL" : "");
+        return inputs.size() == 1 ? "Distinct" : kind + (all ? " ALL" : "");
     }
 
     @Override

@@ -1,12 +1,11 @@
 package org.tarndb.planner.optimizer.predicate;
 
-import java.util.function.Function;
-import org.tarndb.planner.function.ConstantContext;
-import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.planner.expr.NormalForm;
-import org.tarndb.planner.expr.KeyLimit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyBounds.Match;
@@ -14,12 +13,15 @@ import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.KeyLimit;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.planner.function.pattern.LikePattern;
 import org.tarndb.planner.optimizer.predicate.Sargable.Interval;
 import org.tarndb.planner.optimizer.predicate.Sargable.Point;
 import org.tarndb.storage.type.Casts;
@@ -30,6 +32,9 @@ import org.tarndb.storage.type.TypeKind;
  * A matcher that converts conditions to {@link Sargable} form. Its methods return null if a condition does not match.
  */
 final class SargableMatcher {
+    private static final Map<String, Pattern> EXACT_PATTERNS =
+            Map.of("~~", Pattern.compile("([^%_\\\\]*)"), "~", Pattern.compile("\\^\\((\\w+)\\)\\$"));
+
     private final TableTerms terms;
 
     SargableMatcher(TableTerms terms) {
@@ -284,6 +289,10 @@ final class SargableMatcher {
 
     /** Matches LIKE or {@code starts_with} as the range of strings with a prefix. The call must still be checked. */
     private @Nullable Sargable prefix(Call call) {
+        Sargable only = onlyMatch(call);
+        if (only != null) {
+            return only;
+        }
         KeyLimit.Kind kind = switch (call.function().sqlName()) {
             case "~~" -> KeyLimit.Kind.PATTERN;
             case "^@", "starts_with" -> KeyLimit.Kind.PREFIX;
@@ -310,8 +319,31 @@ final class SargableMatcher {
                 : inexact(target, new Interval(lower, true, upper, false));
     }
 
+    /** Matches a pattern that accepts only one string, such as the {@code ~ '^(name)$'} that psql sends. */
+    private @Nullable Sargable onlyMatch(Call call) {
+        Pattern form = EXACT_PATTERNS.get(call.function().sqlName());
+        Target target = form == null || call.arguments().size() != 2
+                ? null
+                : target(call.arguments().get(0));
+        if (form == null
+                || target == null
+                || target.type.kind() == TypeKind.CHAR
+                || !target.accepts(SqlType.TEXT)
+                || !(NormalForm.of(call.arguments().get(1)) instanceof Literal literal
+                        && literal.value() instanceof String text)) {
+            return null;
+        }
+        Matcher exact = form.matcher(text);
+        return exact.matches()
+                ? new Sargable(
+                        target.term,
+                        List.of(new Point(new Literal(SqlType.TEXT, exact.group(1)), Match.EQUAL)),
+                        List.of(),
+                        false)
+                : null;
+    }
+
     private static Literal fold(Expr limit) {
         return new Literal(limit.type(), ExprCompiler.compile(limit).value(ConstantContext.INSTANCE));
     }
-
 }
