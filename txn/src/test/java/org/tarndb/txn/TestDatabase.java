@@ -3,11 +3,9 @@ package org.tarndb.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.ZoneOffset;
-import org.tarndb.txn.job.JobSettings;
-import org.tarndb.txn.ddl.TableAlteration;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +39,12 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.replica.ReplicatedLog;
 
 /**
@@ -407,7 +407,10 @@ public final class TestDatabase implements AutoCloseable {
     void startConvertingLargeValues(Transaction transaction) {
         TableAlteration change = new TableAlteration.ChangeType(2, SqlType.varchar(99), ZoneOffset.UTC, null);
         transaction.startJob(
-                "ALTER", Cancellation.never(), JobSettings.DEFAULT, scope -> scope.schema().alterTable(table(), change));
+                "ALTER",
+                Cancellation.never(),
+                JobSettings.DEFAULT,
+                scope -> scope.schema().alterTable(table(), change));
     }
 
     /** Returns options with the threshold for {@link #WITH_LARGE_VALUES}. */

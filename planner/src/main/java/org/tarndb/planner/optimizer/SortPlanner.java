@@ -1,19 +1,11 @@
 package org.tarndb.planner.optimizer;
 
-import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.CompiledExpr;
-import org.tarndb.planner.exec.scan.FetchValues;
-import org.tarndb.planner.exec.scan.TableColumns;
-import org.tarndb.planner.exec.scan.TableScan;
-import org.tarndb.planner.exec.Project;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.BitSet;
-import java.util.function.BiFunction;
-import org.apache.calcite.rel.RelNode;
-import org.tarndb.planner.exec.sort.SortedMerge;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -21,12 +13,18 @@ import org.apache.calcite.rel.core.Sort;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.scan.FetchValues;
+import org.tarndb.planner.exec.scan.TableColumns;
+import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.sort.SortedMerge;
 import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.exec.window.Window;
+import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 
 /**
  * The planner for ORDER BY, OFFSET and FETCH. It omits the sort for ordered input. For a limit, it uses top-N and also
@@ -68,13 +66,16 @@ final class SortPlanner {
         if (input.presorted < keys.size()) {
             if (fetchExpr != null) {
                 plan = sortBeforeFetching(
-                        plan, keys, (source, by) -> TopN.of(source, by, input.presorted, offsetExpr, fetchExpr, false, rows));
+                        plan,
+                        keys,
+                        (source, by) -> TopN.of(source, by, input.presorted, offsetExpr, fetchExpr, false, rows));
                 return new Candidate(
                         plan,
                         cost + Cost.topN(input.rows, Math.min(input.rows, fetch + offset)),
                         isPrefix(required, keys));
             }
-            plan = sortBeforeFetching(plan, keys, (source, by) -> new org.tarndb.planner.exec.sort.Sort(source, by, input.presorted));
+            plan = sortBeforeFetching(
+                    plan, keys, (source, by) -> new org.tarndb.planner.exec.sort.Sort(source, by, input.presorted));
             cost += Cost.sort(input.rows);
         }
         if (limited) {

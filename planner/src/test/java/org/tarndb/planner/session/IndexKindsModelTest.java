@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.tarndb.txn.TestStorage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -16,6 +15,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.txn.TestStorage;
 
 /**
  * A model-based test of index maintenance. Each random change is applied to table {@code a}, which has every kind of
@@ -61,7 +61,8 @@ class IndexKindsModelTest {
 
     private static final class Run implements AutoCloseable {
         final DeterministicScheduler scheduler = new DeterministicScheduler(5);
-        final InMemoryDatabase db = new InMemoryDatabase(InMemoryDatabase.env(scheduler), TestStorage.MEMORY.optionsWithLargeValues());
+        final InMemoryDatabase db =
+                new InMemoryDatabase(InMemoryDatabase.env(scheduler), TestStorage.MEMORY.optionsWithLargeValues());
         final Client client = db.connect();
         final Client builder = db.connect();
         final Random random;

@@ -72,7 +72,8 @@ class ScheduleScriptTest {
 
     private static String runOnTarn(String schedule, TestStorage storage) {
         try (DeterministicScheduler scheduler = new DeterministicScheduler(1);
-                InMemoryDatabase db = new InMemoryDatabase(InMemoryDatabase.env(scheduler), storage.optionsWithLargeValues())) {
+                InMemoryDatabase db =
+                        new InMemoryDatabase(InMemoryDatabase.env(scheduler), storage.optionsWithLargeValues())) {
             Map<String, Actor> actors = new HashMap<>();
             Map<String, Client> clients = new HashMap<>();
             return run(schedule, (name, step) -> {

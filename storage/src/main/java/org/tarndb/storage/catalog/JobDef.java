@@ -130,7 +130,9 @@ public record JobDef(
     /** Returns a copy in which the task with the ID of an index, if there is one, has that definition. */
     JobDef withIndex(IndexDef index) {
         List<Task> changed = tasks.stream()
-                .map(task -> task.index.id() == index.id() ? new Task(index, task.kind, task.rekeyed, task.ordinal, task.largeValueBytes) : task)
+                .map(task -> task.index.id() == index.id()
+                        ? new Task(index, task.kind, task.rekeyed, task.ordinal, task.largeValueBytes)
+                        : task)
                 .toList();
         return new JobDef(id, conversion, changed, foreignKeyIds, stores, options, completion, filling);
     }

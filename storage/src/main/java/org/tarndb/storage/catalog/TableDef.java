@@ -43,6 +43,7 @@ public final class TableDef implements SchemaObject {
     private final long completedJobId;
     /** The result of {@link #primaryKeyIndex()}, once computed. */
     private volatile @Nullable IndexDef primaryKeyIndex;
+
     private final RowSchemas schemas;
     private final KeyCodec keyCodec;
     private final List<IndexEntries> entries;
@@ -179,7 +180,8 @@ public final class TableDef implements SchemaObject {
     /** Returns the job that has a task. */
     public JobDef jobOfTask(long taskId) {
         return jobs.stream()
-                .filter(job -> job.tasks().stream().anyMatch(task -> task.index().id() == taskId))
+                .filter(job ->
+                        job.tasks().stream().anyMatch(task -> task.index().id() == taskId))
                 .findFirst()
                 .orElseThrow();
     }

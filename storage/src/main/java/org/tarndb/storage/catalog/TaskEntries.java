@@ -1,6 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.codec.RowLayout;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +7,7 @@ import org.tarndb.storage.catalog.JobDef.Task.Kind;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 
 /**

@@ -58,7 +58,9 @@ public final class LargeValues {
     public LargeValues retainColumns(TableDef table) {
         LargeValues result = this;
         for (int columnId : columnIds()) {
-            result = columnId <= table.lastColumnId() && table.ordinalOfId(columnId) < 0 ? result.with(columnId, SortedStore.empty()) : result;
+            result = columnId <= table.lastColumnId() && table.ordinalOfId(columnId) < 0
+                    ? result.with(columnId, SortedStore.empty())
+                    : result;
         }
         return result;
     }

@@ -250,7 +250,9 @@ public final class ChangeApplier {
         TableDef table = Objects.requireNonNull(version.catalog().table(cutOver.tableId()));
         TableVersion data = requireTable(version, table.id());
         Long copyId = cutOver.lastJobIn(table).stores().get(table.id());
-        for (JobDef.Task task : copyId == null ? List.<JobDef.Task>of() : table.jobOfTask(copyId).tasks()) {
+        for (JobDef.Task task : copyId == null
+                ? List.<JobDef.Task>of()
+                : table.jobOfTask(copyId).tasks()) {
             if ((task.kind() == JobDef.Task.Kind.COPY || task.kind() == JobDef.Task.Kind.VALUES)
                     && !Objects.requireNonNull(data.index(task.index().id())).isComplete()) {
                 data = data.withIndex(load(table, task.index(), data));

@@ -1,6 +1,5 @@
 package org.tarndb.txn.ddl;
 
-import org.tarndb.storage.version.LargeValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +27,7 @@ import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.storage.version.TableVersion;
 
@@ -469,7 +469,8 @@ public sealed interface CatalogChange {
                 values = values.with(columnId, SortedStore.empty());
             }
             for (JobDef.Task task : job.valueTasks()) {
-                IndexVersion converted = Objects.requireNonNull(before.index(task.index().id()));
+                IndexVersion converted =
+                        Objects.requireNonNull(before.index(task.index().id()));
                 values = values.with(job.target().columnId(task.ordinal()), converted.entries());
             }
             return values;

@@ -39,6 +39,8 @@ public record EntryChange(byte @Nullable [] removedKey, byte @Nullable [] writte
         if (oldRow == null || !Arrays.equals(oldKey, newKey)) {
             return new EntryChange(oldKey, newKey, index.value(newRow, rowKey), false);
         }
-        return index.haveSameValue(oldRow, newRow, rowKey) ? null : new EntryChange(null, newKey, index.value(newRow, rowKey), true);
+        return index.haveSameValue(oldRow, newRow, rowKey)
+                ? null
+                : new EntryChange(null, newKey, index.value(newRow, rowKey), true);
     }
 }

@@ -126,7 +126,9 @@ final class StepTree {
         if (oldKey != null && !sameKey && index.endsWithRowKey()) {
             editor.delete(IndexEntries.join(oldKey, change.key()));
         }
-        if (after != null && newKey != null && !(sameKey && before != null && index.haveSameValue(before, after, change.key()))) {
+        if (after != null
+                && newKey != null
+                && !(sameKey && before != null && index.haveSameValue(before, after, change.key()))) {
             editor.change(index.entryOf(newKey, change.key()), sameKey, index.value(after, change.key()));
         }
         return newKey != null && !sameKey;

@@ -1,8 +1,7 @@
 package org.tarndb.planner.analyzer.simple;
 
-import java.util.Objects;
-import org.tarndb.txn.view.TableView;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.ResultColumn;
@@ -24,6 +23,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.TableView;
 
 /**
  * A primary key lookup that bypasses the operator pipeline. It falls back to the general plan if a parameter value
@@ -184,7 +184,12 @@ public final class PointQuery implements QueryPlan {
 
         private boolean started;
 
-        SingleRowResult(List<ResultColumn> columns, RowLayout layout, int[] ordinals, byte @Nullable [] row, @Nullable Object @Nullable [] values) {
+        SingleRowResult(
+                List<ResultColumn> columns,
+                RowLayout layout,
+                int[] ordinals,
+                byte @Nullable [] row,
+                @Nullable Object @Nullable [] values) {
             this.columns = columns;
             this.layout = layout;
             this.ordinals = ordinals;

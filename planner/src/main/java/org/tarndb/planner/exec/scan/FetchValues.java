@@ -1,17 +1,17 @@
 package org.tarndb.planner.exec.scan;
 
-import java.util.Objects;
-import org.tarndb.planner.exec.BatchBuilder;
-import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.exec.BatchCursor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.LargeValues;
@@ -52,8 +52,8 @@ public record FetchValues(Plan input, TableDef table, SortedMap<Integer, Integer
                         return null;
                     }
                     @Nullable Object[] row = batch.row(0);
-                    ordinals.forEach((column, ordinal) ->
-                            row[column] = values.get(table.layout(), (byte[]) Objects.requireNonNull(row[column]), ordinal));
+                    ordinals.forEach((column, ordinal) -> row[column] =
+                            values.get(table.layout(), (byte[]) Objects.requireNonNull(row[column]), ordinal));
                     output.add(row);
                     return output.build();
                 },

@@ -1,8 +1,5 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import org.tarndb.planner.algebra.VirtualTable;
-import org.apache.calcite.rel.core.TableScan;
-import org.tarndb.planner.algebra.CatalogTable;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +19,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.RelFactories;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
@@ -40,10 +38,12 @@ import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OpaqueAggregate;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.algebra.TypeMapping;
+import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.AnyElement;
@@ -280,7 +280,9 @@ public final class Rels {
             return false;
         }
         VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
-        return view == null ? scan.getTable().unwrap(CatalogTable.class) != null : !view.keys().isEmpty();
+        return view == null
+                ? scan.getTable().unwrap(CatalogTable.class) != null
+                : !view.keys().isEmpty();
     }
 
     /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
