@@ -20,6 +20,7 @@ import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.algebra.SnapshotRelation;
 import org.tarndb.planner.algebra.VirtualTable;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -186,10 +188,9 @@ public final class RowEstimator {
         return OptionalDouble.of(origin.view().distinctValues(origin.term));
     }
 
-    /** Estimates the number of distinct values of a field from a sample of its table. */
-    public double sampledDistinct(RelNode rel, int field) {
+    /** Estimates the number of distinct values of a field from a sample of its table, or returns {@code fallback}. */
+    public double sampledDistinct(RelNode rel, int field, double fallback) {
         Origin origin = origin(rel, field);
-        double fallback = distinct(rel, field);
         return origin == null || origin.table == null
                 ? fallback
                 : statistics.sampleDistinctValues(origin.table, origin.term).orElse(fallback);
@@ -238,6 +239,11 @@ public final class RowEstimator {
         }
         if (rel instanceof Project project) {
             RexNode expression = project.getProjects().get(field);
+            if (expression instanceof RexCall call
+                    && Rexes.toExpr(call) instanceof CastExpr cast
+                    && cast.preservesValues()) {
+                expression = call.getOperands().get(0);
+            }
             return expression instanceof RexInputRef input
                     ? origin(project.getInput(), input.getIndex())
                     : expressionOrigin(project.getInput(), expression);
