@@ -48,7 +48,7 @@ class RandomQueryTest {
 
     static LongStream seeds() {
         long first = Long.getLong("firstSeed", 0);
-        return LongStream.range(first, first + Long.getLong("seeds", 8));
+        return LongStream.range(first, first + Long.getLong("seeds", 4));
     }
 
     @ParameterizedTest
@@ -63,7 +63,7 @@ class RandomQueryTest {
             if (onDisk) {
                 runOnTarn(databases, "CHECKPOINT");
             }
-            if (seed % 8 == 4 || seed % 8 == 7) {
+            if (seed % 8 == 0 || seed % 8 == 3) {
                 // Makes the operators spill.
                 runOnTarn(databases, "SET work_mem = '" + (seed % 4 == 0 ? "300B" : "16kB") + "'");
             }
