@@ -112,9 +112,11 @@ CREATE INDEX ON item (at);
     WINDOW w AS (PARTITION BY customer ORDER BY total, id ROWS BETWEEN 1 PRECEDING AND 2 FOLLOWING)) s
     WHERE place <= 2 ORDER BY customer DESC, id LIMIT 6;
 /* 32 */ SELECT count(*) FROM (SELECT DISTINCT note FROM orders LIMIT 5) s;
-/* 1800 */ SELECT note FROM orders WHERE created < <<'2024-01-01 04:00'|'2024-01-05'>> ORDER BY id DESC LIMIT 20;
-/* 1800 */ SELECT id FROM orders WHERE due > <<'2025-03-01'>> ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED;
+/* 2000 */ SELECT note FROM orders WHERE created < <<'2024-01-01 04:00'|'2024-01-05'>> ORDER BY id DESC LIMIT 20;
+/* 2000 */ SELECT id FROM orders WHERE due > <<'2025-03-01'>> ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED;
 /* 0 */ SELECT count(1) FROM orders;
+/* 32 */ SELECT note FROM orders WHERE note LIKE '%e%' AND data IS NOT NULL AND length(note) > 3 AND data - 'ref' = '{}'
+    AND lower(note) = note ORDER BY created DESC, id DESC LIMIT 5;
 /* 4 */ SELECT min(id), max(id), min(created), max(shipped) FROM orders;
 /* 2 */ SELECT min(created), max(created) FROM orders WHERE status IN (<<'void'>>, <<'done'>>);
 /* 1 */ SELECT max(id) FROM orders WHERE paid = <<true|false>>;
@@ -134,6 +136,8 @@ CREATE INDEX ON item (at);
 /* 25 */ SELECT note FROM orders o WHERE customer = <<7>>
     OR EXISTS (SELECT FROM item WHERE number = o.id AND kind = 1 AND number < 20) FOR UPDATE;
 /* 12 */ SELECT note FROM orders o WHERE <<'x'>> IS NULL OR id IN (SELECT number FROM item WHERE kind = 1 AND number < 9);
+/* 12010 */ SELECT (SELECT count(*) FROM orders WHERE i.rank <> 0 AND id = 10 / i.rank OR phone = '57') FROM item i
+    WHERE kind = 0 AND number < 4;
 /* 2 */ SELECT rank FROM item WHERE kind = <<1>> AND number = <<4>> OR kind = <<2>> AND number = <<5>>;
 /* 2 */ SELECT rank FROM item WHERE (kind, number) IN ((<<1>>, <<4>>), (<<2>>, <<5|NULL>>));
 /* 1 */ SELECT rank FROM item WHERE number = <<77>>;

@@ -61,6 +61,9 @@ final class ScanPlanner {
     /** The largest part of a table that a search for the value of a subquery is assumed to read. */
     private static final double SUBQUERY_FRACTION = 0.05;
 
+    /** The size up to which scanning rows is as fast as scanning index entries. */
+    private static final double NARROW_ROW_BYTES = 300;
+
     /** The number of cursors that a scan may keep open. */
     private static final double MAX_MERGED = 1000;
 
@@ -155,10 +158,8 @@ final class ScanPlanner {
         Request request = new Request(scan, table, Rexes.toExpr(conjuncts), fields, used, required);
         List<Candidate> paths = new ArrayList<>(List.of(search(request)));
         for (int i = 0; i < conjuncts.size() && paths.get(0).cost() > CHEAP; i++) {
-            if (request.conjuncts.get(i) instanceof Logical or
-                    && or.kind() == Logical.Kind.OR
-                    && request.conjuncts.stream().noneMatch(Exprs::isVolatile)) {
-                addUnions(request, i, branches(or, terms(table)), paths);
+            if (request.conjuncts.stream().noneMatch(Exprs::isVolatile)) {
+                addUnions(request, i, branches(request.conjuncts.get(i), terms(table)), paths);
             }
         }
         return JoinPlanner.cheapest(paths, required);
@@ -223,7 +224,7 @@ final class ScanPlanner {
         ScanOrder order = new OrderMatcher(
                         access, terms(request.source), conditions.fixedTerms(), request.required.order())
                 .match();
-        boolean narrows = index == null || access.isBounded() || !index.coversAllRows();
+        boolean narrows = index == null || access.isBounded() || !index.coversAllRows() || entryCost(request, access) < 1;
         if (narrows && (order == null || order.merges())) {
             addPath(request, access, null, resultRows, paths);
         }
@@ -259,7 +260,7 @@ final class ScanPlanner {
                 ? access.plan(request.columns(), direction, filter, result)
                 : access.scan(true, used, direction, filter, result);
         double random = Cost.randomAccess(statistics.rows(request.table()));
-        double perRow = 1
+        double perRow = (access.isBounded() ? 1 : entryCost(request, access))
                 + (fetches ? Cost.FETCH * random : 0)
                 + (filter == null ? 0 : Cost.EVALUATE)
                 + (direction.merges() ? Cost.HASH_PROBE : 0);
@@ -315,6 +316,16 @@ final class ScanPlanner {
         return new Candidate(scan.withGroupParts(parts, groups), cost, true);
     }
 
+    /** Returns the cost of reading one entry of a whole index, which is less than a row's if it replaces a wide row. */
+    private double entryCost(Request request, KeyAccess access) {
+        IndexDef index = access.index();
+        return index != null
+                        && statistics.rows(request.table()) > CHEAP
+                        && covers(request.table(), index, request.columnsUsed(access.residual()))
+                ? Math.min(1, NARROW_ROW_BYTES / statistics.rowBytes(request.table()))
+                : 1;
+    }
+
     /** Returns whether an index covers all of the columns. */
     private static boolean covers(TableDef table, IndexDef index, List<Integer> columns) {
         return columns.stream()
@@ -322,10 +333,10 @@ final class ScanPlanner {
     }
 
     /** Returns the operands of an OR, combining neighbors that one search can cover. */
-    private static List<Expr> branches(Logical or, TableTerms terms) {
+    private static List<Expr> branches(Expr or, TableTerms terms) {
         List<List<Expr>> groups = new ArrayList<>();
         int previous = TableTerms.NONE;
-        for (Expr operand : or.operands()) {
+        for (Expr operand : ScanConditions.searchableOperands(or)) {
             Sargable sargable = Sargable.of(operand, terms);
             int term = sargable == null ? TableTerms.NONE : sargable.term();
             if (term == TableTerms.NONE || term != previous) {

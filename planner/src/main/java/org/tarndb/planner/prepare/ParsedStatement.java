@@ -88,6 +88,14 @@ public final class ParsedStatement {
         return planned != null && planned.isValidFor(view, context) ? planned : null;
     }
 
+    /** Makes a variant of the cached plan the first one that later executions try. */
+    public void preferVariant(PlannedStatement variant) {
+        PlannedStatement cached = cachedPlan;
+        if (cached != null && cached.variants() == variant.variants()) {
+            cachedPlan = variant;
+        }
+    }
+
     public void setPlan(PlannedStatement planned) {
         cachedPlan = planned;
     }

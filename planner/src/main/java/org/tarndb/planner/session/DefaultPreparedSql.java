@@ -211,7 +211,10 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Switches to another variant of the same plan. */
     void setVariant(PlannedStatement variant) {
-        planned = variant;
+        if (variant.plan() != planned.plan()) {
+            planned = variant;
+            parsed.preferVariant(variant);
+        }
     }
 
     private static List<SqlType.Field> resultType(PlannedStatement statement) {

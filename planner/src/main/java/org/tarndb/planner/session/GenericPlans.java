@@ -105,7 +105,9 @@ final class GenericPlans {
             if (value == null) {
                 return null;
             }
-            literals.set(i, types.get(i), value);
+            // Each execution converts the text in its own time zone.
+            boolean zoned = types.get(i).dependsOnZone();
+            literals.set(i, zoned ? SqlType.UNKNOWN : types.get(i), zoned ? values.get(i) : value);
         }
         return literals;
     }
@@ -117,7 +119,7 @@ final class GenericPlans {
         }
         try {
             return switch (type.kind()) {
-                case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP ->
+                case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
                     Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
                 default -> null;
             };

@@ -160,6 +160,26 @@ class AccessPathsTest {
     }
 
     @Test
+    void scansCoveringIndexOfWideRows() {
+        client.run("CREATE TABLE page (id int PRIMARY KEY, kind int, body text)");
+        client.run("CREATE INDEX ON page (kind)");
+        client.run("INSERT INTO page SELECT n, n % 7, repeat('x', 900) FROM generate_series(1, 300) n");
+        assertTrue(client.text("EXPLAIN SELECT kind, count(*) FROM page GROUP BY 1").contains("IndexOnlyScan"));
+    }
+
+    @Test
+    void decidesConditionsForEachTimeZone() {
+        for (String zone : List.of("UTC", "Asia/Tokyo", "UTC")) {
+            try (Client other = database.connect()) {
+                other.run("SET TIME ZONE '" + zone + "'");
+                assertEquals(
+                        zone.equals("UTC") ? 3000L : 0L,
+                        other.value("SELECT count(*) FROM item WHERE extract(hour FROM to_timestamp(0)) = 0"));
+            }
+        }
+    }
+
+    @Test
     void followsChangingDistribution() {
         client.run("CREATE TABLE job (id int PRIMARY KEY, state text, due int, payload text)");
         client.run("CREATE INDEX ON job (state)");

@@ -106,11 +106,10 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         return new Sargable(term, List.of(), List.of(merged), exact && other.exact);
     }
 
-    /** Returns the number of allowed values, assuming a typical length for arrays. */
-    public int estimatedPoints() {
-        return points.stream()
-                .mapToInt(point -> point.match == Match.ANY_ELEMENT ? ESTIMATED_ARRAY_LENGTH : 1)
-                .sum();
+    /** Returns roughly the number of allowed values, in constant time. */
+    int estimatedPoints() {
+        boolean arrays = !points.isEmpty() && points.get(0).match == Match.ANY_ELEMENT;
+        return points.size() * (arrays ? ESTIMATED_ARRAY_LENGTH : 1);
     }
 
     /** Returns the opposite comparison if this is a single interval with one end, otherwise null. */

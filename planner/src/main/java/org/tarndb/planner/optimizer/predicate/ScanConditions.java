@@ -25,8 +25,8 @@ public final class ScanConditions {
 
     private static final int MAX_EXCLUSIONS = 8;
 
-    /** A longer OR does not narrow a search, because each operand is analyzed together with the other conditions. */
-    private static final int MAX_ALTERNATIVES = 2000;
+    /** The limit for the operands of an OR times the conditions, because each operand is analyzed with all others. */
+    private static final int MAX_SPLIT_WORK = 50_000;
 
     /** A conjunct over the table's fields. {@code sargable} is null if it cannot be used as a key bound. */
     private record Condition(Expr expr, @Nullable Sargable sargable) {}
@@ -74,16 +74,28 @@ public final class ScanConditions {
         return access.isSkipScan() ? access : null;
     }
 
+    /**
+     * Returns the operands of an OR if each can be searched for separately, and otherwise an empty list. A search
+     * evaluates its bounds first, so it would bypass a test such as {@code outer.n <> 0} in an operand.
+     */
+    public static List<Expr> searchableOperands(Expr condition) {
+        return condition instanceof Logical or
+                        && or.kind() == Logical.Kind.OR
+                        && !Exprs.isVolatile(or)
+                        && or.operands().stream()
+                                .flatMap(operand -> Exprs.conjuncts(operand).stream())
+                                .allMatch(Exprs::usesColumns)
+                ? or.operands()
+                : List.of();
+    }
+
     /** Also tries to narrow the search with each OR among the candidates. */
     private KeyAccess access(TableDef table, @Nullable IndexDef index, List<Condition> candidates) {
         KeyAccess plain = search(table, index, false);
         for (Condition condition : plain.isUniqueLookup() ? List.<Condition>of() : candidates) {
-            if (condition.sargable == null
-                    && condition.expr instanceof Logical or
-                    && or.kind() == Logical.Kind.OR
-                    && or.operands().size() <= MAX_ALTERNATIVES
-                    && !Exprs.isVolatile(or)) {
-                KeyAccess split = split(plain, condition, or.operands());
+            List<Expr> operands = condition.sargable == null ? searchableOperands(condition.expr) : List.of();
+            if (!operands.isEmpty() && (long) operands.size() * conditions.size() <= MAX_SPLIT_WORK) {
+                KeyAccess split = split(plain, condition, operands);
                 if (split != null) {
                     return split;
                 }

@@ -163,17 +163,17 @@ public final class PlanGuards {
             return null;
         }
         CompiledExpr compiled = ExprCompiler.compile(condition);
-        return decide(
-                condition, Exprs.dependsOnSession(condition), values -> Boolean.TRUE.equals(compiled.value(values)));
+        return decide(condition, values -> Boolean.TRUE.equals(compiled.value(values)));
     }
 
     /** Returns the outcome of a test, or null if it is unknown. Tests with equal keys are recorded once. */
     @Nullable
-    Boolean decide(Object key, boolean varies, Predicate<EvaluationContext> test) {
+    Boolean decide(Object key, Predicate<EvaluationContext> test) {
         double outcome = outcomes.computeIfAbsent(key, unused -> {
             Probe probe = (ignored, values) -> test.test(values) ? 1 : 0;
-            double measured = measure(probe, view, execution);
-            if (varies) {
+            double measured = measure(probe, view, ConstantContext.INSTANCE);
+            if (Double.isNaN(measured)) {
+                measured = measure(probe, view, execution);
                 guards.add(0, new Guard(probe, measured, Kind.DECISION)); // These are cheaper than counts.
             }
             return measured;

@@ -31,6 +31,9 @@ final class Selectivity {
     private static final double IS_NULL = 0.1;
     private static final double UNKNOWN = 0.25;
 
+    /** The limit for a product of guesses. Applications often combine several flags that almost every row has. */
+    private static final double MIN_GUESS = 0.01;
+
     private final RowEstimator estimator;
     private final TableStatistics statistics;
 
@@ -52,9 +55,14 @@ final class Selectivity {
                 Comparator.comparing((KeyAccess access) -> !access.isUniqueLookup())
                         .thenComparingInt(access -> access.unused().size()));
         if (best.unused().size() == conjuncts.size()) {
-            return RelOptUtil.conjunctions(condition).stream()
-                    .mapToDouble(conjunct -> withoutIndex(scan, conjunct))
-                    .reduce(1, (a, b) -> a * b);
+            double product = 1;
+            double floor = MIN_GUESS;
+            for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
+                double factor = withoutIndex(scan, conjunct);
+                product *= factor;
+                floor = Math.min(floor, factor);
+            }
+            return Math.max(product, floor);
         }
         double fraction =
                 Math.min(1, new KeyRangeEstimator(statistics).rows(best) / Math.max(1, statistics.rows(table)));

@@ -150,7 +150,6 @@ public final class TableStatistics {
             if (haveSameShape(expr, indexed)
                     && Boolean.TRUE.equals(guards.decide(
                             List.of(expr, indexed),
-                            true,
                             values -> NormalForm.of(Exprs.bindParameters(expr, values))
                                     .equals(indexed)))) {
                 return indexed;
@@ -182,7 +181,6 @@ public final class TableStatistics {
                 && Exprs.contains(Logical.and(List.of(premise, conclusion)), ParameterRef.class::isInstance)
                 && Boolean.TRUE.equals(guards.decide(
                         List.of(table, premise, conclusion),
-                        true,
                         values -> prover.implies(
                                 List.of(Exprs.bindParameters(premise, values)),
                                 List.of(Exprs.bindParameters(conclusion, values)))));
@@ -240,6 +238,14 @@ public final class TableStatistics {
             }
             return 1;
         }
+    }
+
+    /** Returns the size of a table's last row in bytes, as an estimate for all. */
+    public double rowBytes(TableDef table) {
+        return unlessCorrupted(() -> {
+            RowCursor cursor = view(table).scan(KeyRange.all(), true);
+            return cursor.next() ? cursor.row().length : 0;
+        });
     }
 
     /** Returns the size of an index, or of the table if {@code index} is null. A partial index may be smaller. */
