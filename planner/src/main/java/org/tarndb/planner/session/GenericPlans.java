@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.StatementShape;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.Plan;
@@ -49,9 +50,10 @@ final class GenericPlans {
 
     /** Prepares a statement whose text is not in the plan cache. */
     DefaultPreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
-        StatementShape shape = StatementShape.of(sql);
+        SqlTokens tokens = new SqlTokens(sql);
+        StatementShape shape = StatementShape.of(tokens);
         if (shape == null) {
-            return session.preparer().prepareCustom(sql, cancellation);
+            return session.preparer().prepareCustom(tokens, cancellation);
         }
         Key key = new Key(
                 session.searchPath(),
@@ -63,7 +65,7 @@ final class GenericPlans {
             session.engine().countPlanHit();
             return instance;
         }
-        DefaultPreparedSql custom = session.preparer().prepareCustom(sql, cancellation);
+        DefaultPreparedSql custom = session.preparer().prepareCustom(tokens, cancellation);
         candidates.put(
                 key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape.values(), cancellation));
         return custom;

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
@@ -198,11 +199,15 @@ public final class SqlEngine implements AutoCloseable {
     /** Returns the cache entry for a statement, parsing it on a miss. */
     ParsedStatement parse(String sql, SearchPath searchPath, Cancellation cancellation) {
         ParsedStatement cached = cache.get(searchPath, sql, List.of());
-        if (cached != null) {
-            return cached;
-        }
+        return cached != null ? cached : parse(new SqlTokens(sql), searchPath, cancellation);
+    }
+
+    /** Parses a statement that is not in the cache, and returns its new entry. */
+    ParsedStatement parse(SqlTokens tokens, SearchPath searchPath, Cancellation cancellation) {
+        String sql = tokens.text();
         try {
-            return cache.add(new ParsedStatement(sql, searchPath, parser.parse(sql, cancellation::throwIfCancelled)));
+            return cache.add(
+                    new ParsedStatement(sql, searchPath, parser.parse(tokens, cancellation::throwIfCancelled)));
         } catch (ParseException e) {
             throw ErrorRedaction.withoutPassword(StatementErrors.from(e), sql);
         }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.DmlStatement;
@@ -59,7 +60,7 @@ final class StatementPreparer {
     }
 
     /** Prepares a statement with a plan for its own literals. */
-    DefaultPreparedSql prepareCustom(String sql, Cancellation cancellation) {
+    DefaultPreparedSql prepareCustom(SqlTokens sql, Cancellation cancellation) {
         return prepare(engine.parse(sql, session.searchPath(), cancellation), cancellation);
     }
 
