@@ -87,6 +87,28 @@ class AccessPathsTest {
                 }));
     }
 
+    @Test
+    @Tag("slow")
+    void returnsSameRowsFromEarlierVersion() {
+        try (Client past = database.connect()) {
+            past.run("SET TIME ZONE 'America/New_York'");
+            past.run("SET DATABASE RETENTION INTERVAL '1' HOUR");
+            String version = " AS OF CSN " + database.database().confirmed().csn();
+            for (Case test : cases) {
+                String sql = VALUES.matcher(test.sql)
+                        .replaceAll(values -> Matcher.quoteReplacement(values.group(1).split("\\|")[0]));
+                if (sql.startsWith("SELECT") && !sql.contains("FOR UPDATE")) {
+                    String earlier = "WITH orders AS NOT MATERIALIZED (SELECT * FROM orders" + version
+                            + "), item AS NOT MATERIALIZED (SELECT * FROM item" + version + ") " + sql;
+                    assertEquals(
+                            outcome(plain, "BEGIN", List.of(), Integer.MAX_VALUE, sql),
+                            outcome(past, "BEGIN", List.of("DELETE FROM item WHERE rank < 9"), Integer.MAX_VALUE, earlier),
+                            sql);
+                }
+            }
+        }
+    }
+
     private void check(Case test, String begin, List<String> writes) {
         int runs = VALUES.matcher(test.sql)
                 .results()

@@ -107,7 +107,7 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
     }
 
     /** Returns roughly the number of allowed values, in constant time. */
-    int estimatedPoints() {
+    public int estimatedPoints() {
         boolean arrays = !points.isEmpty() && points.get(0).match == Match.ANY_ELEMENT;
         return points.size() * (arrays ? ESTIMATED_ARRAY_LENGTH : 1);
     }
