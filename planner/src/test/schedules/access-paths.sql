@@ -37,3 +37,13 @@ b: INSERT INTO t VALUES (502, 7, 1000)
 a: COMMIT
 b: COMMIT
 --> b: error 40001
+
+-- The samples that planning takes are not reads.
+a: CREATE TABLE t (id int PRIMARY KEY, kind int, x int); CREATE INDEX ON t (kind); INSERT INTO t SELECT g, g / 2, g FROM generate_series(1, 400) g
+--> a: 400
+a: PREPARE p (int) AS SELECT count(*) FROM t WHERE $1 IS NULL OR id BETWEEN $1 AND 101
+a: BEGIN ISOLATION LEVEL SERIALIZABLE; EXECUTE p (100)
+--> a: [[2]]
+b: INSERT INTO t VALUES (501, 501, 0), (0, -1, 0)
+--> b: 2
+a: UPDATE t SET x = 0 WHERE id = 100; COMMIT

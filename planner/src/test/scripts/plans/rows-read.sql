@@ -132,6 +132,7 @@ CREATE INDEX ON item (at);
 /* 20 */ SELECT note FROM orders WHERE shipped IS NULL OR shipped > <<'2024-03-12 03:55Z'>>;
 /* 80 */ SELECT note FROM orders WHERE status = <<'open'>> OR customer = <<7>> ORDER BY created DESC, id DESC LIMIT 5;
 /* 15 */ SELECT note FROM orders o WHERE id = <<607>> OR customer IN (SELECT rank FROM item WHERE kind = 1 AND number = <<7>>);
+/* 15 */ SELECT note FROM orders WHERE email LIKE <<'user123%'>> OR id IN (SELECT rank FROM item WHERE kind = 1 AND number = 7);
 /* 15 */ DELETE FROM orders WHERE id IN (SELECT number FROM item WHERE kind = 1 AND number < <<9>>) OR phone = <<'54'|'55'>>;
 /* 25 */ SELECT note FROM orders o WHERE customer = <<7>>
     OR EXISTS (SELECT FROM item WHERE number = o.id AND kind = 1 AND number < 20) FOR UPDATE;

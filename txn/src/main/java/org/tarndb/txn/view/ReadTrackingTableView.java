@@ -22,6 +22,10 @@ final class ReadTrackingTableView implements TableView {
         this.reads = reads;
     }
 
+    TableView untracked() {
+        return table;
+    }
+
     @Override
     public TableDef table() {
         return table.table();

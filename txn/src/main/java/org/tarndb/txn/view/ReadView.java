@@ -25,7 +25,10 @@ public interface ReadView {
     /** Returns the view of a table from {@link #catalog()}. */
     TableView table(TableDef table);
 
-    /** Returns a view for estimates. Unlike {@link #table}, it accepts a table whose cut-over is still deferred. */
+    /**
+     * Returns a view for estimates. Unlike {@link #table}, it records no reads, and accepts a table whose cut-over is
+     * still deferred.
+     */
     default TableView statistics(TableDef table) {
         return table(table);
     }

@@ -119,13 +119,12 @@ public final class VersionReadView implements ReadView {
     @Override
     public TableView statistics(TableDef table) {
         Boolean rewritten = deferredTables.get(table.id());
-        return rewritten == null
-                ? table(table)
-                : new VersionTableView(
-                        table,
-                        rewritten ? TableVersion.empty() : writeSet.baseIn(version, table.id()),
-                        writeSet,
-                        writeSetIndexes);
+        if (rewritten == null) {
+            TableView view = table(table);
+            return view instanceof ReadTrackingTableView tracking ? tracking.untracked() : view;
+        }
+        return new VersionTableView(
+                table, rewritten ? TableVersion.empty() : writeSet.baseIn(version, table.id()), writeSet, writeSetIndexes);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.optimizer.predicate.Sargable;
+import org.tarndb.planner.optimizer.predicate.TableTerms;
+import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -165,10 +168,10 @@ final class Subqueries {
             return null;
         }
         RowEstimator estimator = new RowEstimator(compilation.newStatistics());
-        Predicate<Expr> isIndexed =
-                expr -> expr instanceof ColumnRef column && estimator.isIndexed(input, column.index());
+        IntPredicate isIndexed = column -> estimator.isIndexed(input, column);
+        TableTerms terms = TableTerms.ofColumns(Rels.types(input));
         if (!or.operands().stream()
-                .allMatch(operand -> Exprs.conjuncts(operand).stream().anyMatch(part -> searches(part, isIndexed)))) {
+                .allMatch(operand -> Exprs.conjuncts(operand).stream().anyMatch(part -> searches(part, terms, isIndexed)))) {
             return null;
         }
         List<RelNode> branches = new ArrayList<>();
@@ -185,17 +188,17 @@ final class Subqueries {
         return rel instanceof LogicalUnion || rel.getInputs().stream().anyMatch(Subqueries::hasUnion);
     }
 
-    /** Returns whether a condition equates an indexed column with constants or with the rows of a subquery. */
-    private boolean searches(Expr condition, Predicate<Expr> isIndexed) {
-        List<Expr> operands = Exprs.children(condition);
-        boolean equates = condition instanceof Subquery subquery
-                ? definition(subquery).runner.kind() != Kind.SCALAR && Rels.isRepeatable(definition(subquery).rel)
-                : condition instanceof InSet
-                        || condition instanceof AnyElement
-                        || (condition instanceof Call call && call.function() == Intrinsic.EQUAL);
-        return equates
-                && operands.stream().filter(Exprs::usesColumns).count() == 1
-                && operands.stream().anyMatch(isIndexed);
+    /** Returns whether a condition restricts an indexed column to constants or to the rows of a subquery. */
+    private boolean searches(Expr condition, TableTerms terms, IntPredicate isIndexed) {
+        if (condition instanceof Subquery subquery) {
+            return definition(subquery).runner.kind() != Kind.SCALAR
+                    && Rels.isRepeatable(definition(subquery).rel)
+                    && subquery.children().size() == 1
+                    && subquery.children().get(0) instanceof ColumnRef column
+                    && isIndexed.test(column.index());
+        }
+        Sargable sargable = Sargable.of(condition, terms);
+        return sargable != null && isIndexed.test(sargable.term());
     }
 
     /** Returns a semi or anti join for a conjunct, or null if it does not have a suitable form. */

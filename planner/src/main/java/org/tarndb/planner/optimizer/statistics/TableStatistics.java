@@ -67,6 +67,7 @@ public final class TableStatistics {
     private final List<ReadView> earlier;
     private final Function<TableDef, TableTerms> terms;
     private final Map<TableDef, Double> counts = new HashMap<>();
+    private final Map<TableDef, Double> rowBytes = new HashMap<>();
     private final Map<PrefixKey, Double> rowsPerValue = new HashMap<>();
 
     private final Map<Map.Entry<TableDef, Integer>, Double> sampledValues = new HashMap<>();
@@ -242,10 +243,15 @@ public final class TableStatistics {
 
     /** Returns the size of a table's last row in bytes, as an estimate for all. */
     public double rowBytes(TableDef table) {
-        return unlessCorrupted(() -> {
-            RowCursor cursor = view(table).scan(KeyRange.all(), true);
-            return cursor.next() ? cursor.row().length : 0;
-        });
+        Double bytes = rowBytes.get(table);
+        if (bytes == null) {
+            bytes = unlessCorrupted(() -> {
+                RowCursor cursor = view(table).scan(KeyRange.all(), true);
+                return cursor.next() ? cursor.row().length : 0;
+            });
+            rowBytes.put(table, bytes);
+        }
+        return bytes;
     }
 
     /** Returns the size of an index, or of the table if {@code index} is null. A partial index may be smaller. */
@@ -268,9 +274,12 @@ public final class TableStatistics {
         return OptionalDouble.empty();
     }
 
-    /** Estimates the distinct values of a column from a sample of rows, with the Duj1 estimator of Haas and Stokes ("Estimating the Number of Classes in a Finite Population", JASA 1998). Returns empty under SERIALIZABLE, where the reads would cause conflicts. */
+    /**
+     * Estimates the distinct values of a column from a sample of rows, with the Duj1 estimator of Haas and Stokes
+     * ("Estimating the Number of Classes in a Finite Population", JASA 1998).
+     */
     OptionalDouble sampleDistinctValues(TableDef table, int column) {
-        if (column >= table.columns().size() || current.tracksReads()) {
+        if (column >= table.columns().size()) {
             return OptionalDouble.empty();
         }
         Double estimate = sampledValues.get(Map.entry(table, column));
