@@ -234,6 +234,9 @@ class LsmEngineTest {
         assertTransfers(0, 0, "SELECT id FROM (SELECT * FROM doc) d ORDER BY n DESC");
         assertTransfers(1, 0, "SELECT body FROM doc WHERE id = 3");
         assertTransfers(2, 0, "SELECT * FROM doc WHERE n % 10 = 1");
+        assertTransfers(2, 0, "SELECT * FROM doc ORDER BY n DESC LIMIT 2 OFFSET 5");
+        assertTransfers(3, 0, "SELECT length(body) FROM doc WHERE title <> '' ORDER BY -n LIMIT 3");
+        assertTransfers(2, 0, "SELECT * FROM doc ORDER BY id DESC LIMIT 2 OFFSET 5");
     }
 
     @ParameterizedTest
@@ -268,10 +271,48 @@ class LsmEngineTest {
             TRUNCATE doc                             | 0""")
     void freesTheSpaceOfDeadLargeValues(String sql, int remaining) throws SQLException {
         loadDocuments("lsm");
-        run(sql, "VACUUM doc");
+        run(sql);
+        scheduler.awaitUninterruptibly(new Signal(), scheduler.deadlineAfter(TimeUnit.SECONDS.toNanos(5)));
         assertEquals(
                 remaining,
                 runs().stream().mapToLong(run -> files.contents(run).length).sum() / DOCUMENT_BYTES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ONLINE", ""})
+    void convertedLargeValuesStayOutsideTheirRows(String form) throws SQLException {
+        List<byte[]> bodies = loadDocuments("lsm");
+        run("ALTER TABLE doc ALTER body TYPE text USING encode(body, 'hex') " + form, "CHECKPOINT");
+        assertTransfers(0, 0, "SELECT max(title) FROM doc");
+        run("ALTER TABLE doc ALTER body TYPE bytea USING decode(body, 'hex'), ALTER id TYPE int USING id + 0 " + form);
+        reopen(files.crash(1));
+        assertDocuments(bodies);
+    }
+
+    @Test
+    void historyKeepsItsLargeValues() throws SQLException {
+        loadDocuments("lsm");
+        run("SET DATABASE RETENTION INTERVAL '1' HOUR");
+        long csn = database.confirmedVersion().csn();
+        List<String> before = column("SELECT md5(body) FROM doc ORDER BY n");
+        run("UPDATE doc SET body = body || body WHERE n < 5", "DELETE FROM doc WHERE n > 10", "VACUUM");
+        assertEquals(before, column("SELECT md5(body) FROM doc AS OF CSN " + csn + " ORDER BY n"));
+    }
+
+    @Test
+    void largeValuesDoNotEvictOtherBlocks() throws SQLException {
+        load(0, 100);
+        run("CREATE TABLE doc AS SELECT repeat(i::text, 5000) FROM generate_series(1, 9) i, generate_series(1, 9) j");
+        run("VACUUM");
+        column("SELECT pad FROM t WHERE id = 7");
+        column("SELECT * FROM doc");
+        assertEquals(0, blocksReadBy("SELECT pad FROM t WHERE id = 7"));
+    }
+
+    private long blocksReadBy(String sql) throws SQLException {
+        long before = metric("lsm.reads");
+        column(sql);
+        return metric("lsm.reads") - before;
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -356,6 +357,9 @@ public final class RowWriter {
             return new LockedRow(key, null);
         }
         byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
+        if (own == null && isUnchangedInTip(table, key)) {
+            return new LockedRow(key, row);
+        }
         byte[] current = own != null ? own : statement.rowIn(statement.tip(), table, key);
         if (table.layout().sameVersion(current, row)) {
             return new LockedRow(key, row);
@@ -374,6 +378,19 @@ public final class RowWriter {
             throw RunningStatement.concurrentUpdate(table, key);
         }
         return skipModified(table, key, mode);
+    }
+
+    /** Returns true if the view's row is certainly the newest committed one, which saves reading it from a run again. */
+    private boolean isUnchangedInTip(TableDef table, byte[] key) {
+        SortedStore newest = transaction
+                .changes()
+                .writeSet()
+                .baseIn(statement.tip(), table.id())
+                .rows();
+        return newest.hasRuns()
+                && newest.sharesEntry(
+                        view.writeSet().baseIn(view.version(), table.id()).rows(), key)
+                && view.writeSet().changesOf(table.id()).get(key) == null;
     }
 
     /** Returns whether a changed row is still the same row, with the same keys. */
@@ -629,9 +646,13 @@ public final class RowWriter {
      */
     public void setConstraints(@Nullable List<ForeignKeyDef> keys, boolean deferred) {
         ConstraintModes before = transaction.constraintModes();
-        ConstraintModes after = keys == null ? before.withAll(deferred) : before.with(keys, deferred);
+        ConstraintModes after = keys == null
+                ? before.withAll(deferred, transaction.changes())
+                : before.with(keys, deferred, transaction.changes());
+        if (!deferred) {
+            checkConstraints(key -> before.isDeferred(key) && !after.isDeferred(key));
+        }
         transaction.setConstraintModes(after);
-        checkConstraints(key -> before.isDeferred(key) && !after.isDeferred(key));
     }
 
     /** Applies the row changes of referential actions. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,10 +39,12 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.replica.ReplicatedLog;
 
 /**
@@ -398,6 +401,16 @@ public final class TestDatabase implements AutoCloseable {
         return options.storage().memtableBytes() > 0
                 ? options
                 : options.withStorage(options.storage().withMemtableBytes(64 << 20));
+    }
+
+    /** Starts a job that converts the values of {@link #WITH_LARGE_VALUES} to another type. */
+    void startConvertingLargeValues(Transaction transaction) {
+        TableAlteration change = new TableAlteration.ChangeType(2, SqlType.varchar(99), ZoneOffset.UTC, null);
+        transaction.startJob(
+                "ALTER",
+                Cancellation.never(),
+                JobSettings.DEFAULT,
+                scope -> scope.schema().alterTable(table(), change));
     }
 
     /** Returns options with the threshold for {@link #WITH_LARGE_VALUES}. */

@@ -1,7 +1,7 @@
 package org.tarndb.planner.analyzer.simple;
 
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.ResultColumn;
@@ -23,10 +23,11 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.TableView;
 
 /**
  * A primary key lookup that bypasses the operator pipeline. It falls back to the general plan if a parameter value
- * cannot be encoded directly, or if a selected value is stored outside the row.
+ * cannot be encoded directly.
  */
 public final class PointQuery implements QueryPlan {
     private final RowsPlan fallback;
@@ -75,13 +76,17 @@ public final class PointQuery implements QueryPlan {
         if (encoded == null) {
             return fallback.open(view, context);
         }
-        byte[] row = view.table(table).get(encoded);
-        if (row != null
-                && LargeValue.isReferencedBy(row)
-                && Arrays.stream(ordinals).anyMatch(ordinal -> table.layout().largeValue(row, ordinal) != null)) {
-            return fallback.open(view, context);
+        TableView rows = view.table(table);
+        byte[] row = rows.get(encoded);
+        @Nullable Object[] values = null;
+        if (row != null && LargeValue.isReferencedBy(row)) {
+            // The result may outlive the files that hold the large values.
+            values = new @Nullable Object[ordinals.length];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = rows.largeValues().get(table.layout(), row, ordinals[i]);
+            }
         }
-        return new SingleRowResult(fallback.columns(), table.layout(), ordinals, row);
+        return new SingleRowResult(fallback.columns(), table.layout(), ordinals, row, values);
     }
 
     @Override
@@ -174,13 +179,22 @@ public final class PointQuery implements QueryPlan {
         /** The encoded row, or null if there is no row or the cursor has moved past it. */
         private byte @Nullable [] row;
 
+        /** The decoded columns of a row that has large values. */
+        private @Nullable Object @Nullable [] values;
+
         private boolean started;
 
-        SingleRowResult(List<ResultColumn> columns, RowLayout layout, int[] ordinals, byte @Nullable [] row) {
+        SingleRowResult(
+                List<ResultColumn> columns,
+                RowLayout layout,
+                int[] ordinals,
+                byte @Nullable [] row,
+                @Nullable Object @Nullable [] values) {
             this.columns = columns;
             this.layout = layout;
             this.ordinals = ordinals;
             this.row = row;
+            this.values = values;
         }
 
         @Override
@@ -191,7 +205,7 @@ public final class PointQuery implements QueryPlan {
         @Override
         public boolean next() {
             if (started) {
-                row = null;
+                close();
             }
             started = true;
             return row != null;
@@ -232,18 +246,20 @@ public final class PointQuery implements QueryPlan {
 
         @Override
         public Object getObject(int column) {
-            return layout.getObject(current(), ordinals[column]);
+            return values == null ? layout.getObject(current(), ordinals[column]) : Objects.requireNonNull(get(column));
         }
 
         @Override
         public @Nullable Object get(int column) {
-            return layout.get(current(), ordinals[column]);
+            byte[] bytes = current();
+            return values == null ? layout.get(bytes, ordinals[column]) : values[column];
         }
 
         @Override
         public void close() {
             started = true;
             row = null;
+            values = null;
         }
     }
 }
