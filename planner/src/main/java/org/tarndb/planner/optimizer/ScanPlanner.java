@@ -228,7 +228,8 @@ final class ScanPlanner {
         ScanOrder order = new OrderMatcher(
                         access, terms(request.source), conditions.fixedTerms(), request.required.order())
                 .match();
-        boolean narrows = index == null || access.isBounded() || !index.coversAllRows() || entryCost(request, access) < 1;
+        boolean narrows =
+                index == null || access.isBounded() || !index.coversAllRows() || entryCost(request, access) < 1;
         if (narrows && (order == null || order.merges())) {
             addPath(request, access, null, resultRows, paths);
         }

@@ -96,13 +96,19 @@ class AccessPathsTest {
             String version = " AS OF CSN " + database.database().confirmed().csn();
             for (Case test : cases) {
                 String sql = VALUES.matcher(test.sql)
-                        .replaceAll(values -> Matcher.quoteReplacement(values.group(1).split("\\|")[0]));
+                        .replaceAll(values ->
+                                Matcher.quoteReplacement(values.group(1).split("\\|")[0]));
                 if (sql.startsWith("SELECT") && !sql.contains("FOR UPDATE")) {
                     String earlier = "WITH orders AS NOT MATERIALIZED (SELECT * FROM orders" + version
                             + "), item AS NOT MATERIALIZED (SELECT * FROM item" + version + ") " + sql;
                     assertEquals(
                             outcome(plain, "BEGIN", List.of(), Integer.MAX_VALUE, sql),
-                            outcome(past, "BEGIN", List.of("DELETE FROM item WHERE rank < 9"), Integer.MAX_VALUE, earlier),
+                            outcome(
+                                    past,
+                                    "BEGIN",
+                                    List.of("DELETE FROM item WHERE rank < 9"),
+                                    Integer.MAX_VALUE,
+                                    earlier),
                             sql);
                 }
             }
@@ -186,7 +192,8 @@ class AccessPathsTest {
         client.run("CREATE TABLE page (id int PRIMARY KEY, kind int, body text)");
         client.run("CREATE INDEX ON page (kind)");
         client.run("INSERT INTO page SELECT n, n % 7, repeat('x', 900) FROM generate_series(1, 300) n");
-        assertTrue(client.text("EXPLAIN SELECT kind, count(*) FROM page GROUP BY 1").contains("IndexOnlyScan"));
+        assertTrue(client.text("EXPLAIN SELECT kind, count(*) FROM page GROUP BY 1")
+                .contains("IndexOnlyScan"));
     }
 
     @Test

@@ -124,7 +124,10 @@ public final class VersionReadView implements ReadView {
             return view instanceof ReadTrackingTableView tracking ? tracking.untracked() : view;
         }
         return new VersionTableView(
-                table, rewritten ? TableVersion.empty() : writeSet.baseIn(version, table.id()), writeSet, writeSetIndexes);
+                table,
+                rewritten ? TableVersion.empty() : writeSet.baseIn(version, table.id()),
+                writeSet,
+                writeSetIndexes);
     }
 
     @Override

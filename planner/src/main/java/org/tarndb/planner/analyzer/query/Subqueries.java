@@ -1,8 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.optimizer.predicate.Sargable;
-import org.tarndb.planner.optimizer.predicate.TableTerms;
-import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -10,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,7 +29,6 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.SubqueryRunner;
 import org.tarndb.planner.exec.subquery.SubqueryRunner.Kind;
-import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.AnyMatcher;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
@@ -41,13 +37,14 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.optimizer.predicate.Sargable;
+import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
@@ -171,7 +168,8 @@ final class Subqueries {
         IntPredicate isIndexed = column -> estimator.isIndexed(input, column);
         TableTerms terms = TableTerms.ofColumns(Rels.types(input));
         if (!or.operands().stream()
-                .allMatch(operand -> Exprs.conjuncts(operand).stream().anyMatch(part -> searches(part, terms, isIndexed)))) {
+                .allMatch(operand ->
+                        Exprs.conjuncts(operand).stream().anyMatch(part -> searches(part, terms, isIndexed)))) {
             return null;
         }
         List<RelNode> branches = new ArrayList<>();
