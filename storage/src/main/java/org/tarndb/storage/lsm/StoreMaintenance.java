@@ -328,7 +328,8 @@ public final class StoreMaintenance implements AutoCloseable {
             }
             double fraction = Math.max(DeadData.obsoleteFraction(onDisk), droppedFraction(named, onDisk));
             if (fraction >= MIN_DEAD_FRACTION) {
-                deadBytes += fraction * StoreStatus.of(onDisk).diskBytes();
+                // The uncompressed size also reflects the time that scans spend on small entries.
+                deadBytes += fraction * StoreStatus.of(onDisk).loadedBytes();
                 wasteful.add(named.id());
             } else {
                 examined.add(named.store());
@@ -353,7 +354,9 @@ public final class StoreMaintenance implements AutoCloseable {
     }
 
     private static boolean hasDroppedColumns(NamedStore named) {
-        return named.index() == null && named.columnId() == null && named.table().layout().hasDroppedColumns();
+        return named.index() == null
+                && named.columnId() == null
+                && named.table().layout().hasDroppedColumns();
     }
 
     private static double droppedFraction(NamedStore named, SortedStore onDisk) {

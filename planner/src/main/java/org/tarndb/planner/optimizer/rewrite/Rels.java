@@ -58,7 +58,6 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -294,9 +293,7 @@ public final class Rels {
 
     static boolean nodeCanFail(Expr node) {
         if (node instanceof CastExpr cast) {
-            SqlType from = cast.operand().type();
-            boolean widens = cast.type().equals(SqlType.NUMERIC) || cast.type().equals(SqlType.BIGINT);
-            return !Casts.isIdentity(from, cast.type()) && !(from.kind().isInteger() && widens);
+            return !cast.preservesValues();
         }
         if (!(node instanceof Call call)) {
             return node instanceof Subquery
