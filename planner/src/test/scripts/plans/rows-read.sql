@@ -112,9 +112,11 @@ CREATE INDEX ON item (at);
     WINDOW w AS (PARTITION BY customer ORDER BY total, id ROWS BETWEEN 1 PRECEDING AND 2 FOLLOWING)) s
     WHERE place <= 2 ORDER BY customer DESC, id LIMIT 6;
 /* 32 */ SELECT count(*) FROM (SELECT DISTINCT note FROM orders LIMIT 5) s;
-/* 1800 */ SELECT note FROM orders WHERE created < <<'2024-01-01 04:00'|'2024-01-05'>> ORDER BY id DESC LIMIT 20;
-/* 1800 */ SELECT id FROM orders WHERE due > <<'2025-03-01'>> ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED;
+/* 2000 */ SELECT note FROM orders WHERE created < <<'2024-01-01 04:00'|'2024-01-05'>> ORDER BY id DESC LIMIT 20;
+/* 2000 */ SELECT id FROM orders WHERE due > <<'2025-03-01'>> ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED;
 /* 0 */ SELECT count(1) FROM orders;
+/* 32 */ SELECT note FROM orders WHERE note LIKE '%e%' AND data IS NOT NULL AND length(note) > 3 AND data - 'ref' = '{}'
+    AND lower(note) = note ORDER BY created DESC, id DESC LIMIT 5;
 /* 4 */ SELECT min(id), max(id), min(created), max(shipped) FROM orders;
 /* 2 */ SELECT min(created), max(created) FROM orders WHERE status IN (<<'void'>>, <<'done'>>);
 /* 1 */ SELECT max(id) FROM orders WHERE paid = <<true|false>>;
@@ -130,10 +132,13 @@ CREATE INDEX ON item (at);
 /* 20 */ SELECT note FROM orders WHERE shipped IS NULL OR shipped > <<'2024-03-12 03:55Z'>>;
 /* 80 */ SELECT note FROM orders WHERE status = <<'open'>> OR customer = <<7>> ORDER BY created DESC, id DESC LIMIT 5;
 /* 15 */ SELECT note FROM orders o WHERE id = <<607>> OR customer IN (SELECT rank FROM item WHERE kind = 1 AND number = <<7>>);
+/* 15 */ SELECT note FROM orders WHERE email LIKE <<'user123%'>> OR id IN (SELECT rank FROM item WHERE kind = 1 AND number = 7);
 /* 15 */ DELETE FROM orders WHERE id IN (SELECT number FROM item WHERE kind = 1 AND number < <<9>>) OR phone = <<'54'|'55'>>;
 /* 25 */ SELECT note FROM orders o WHERE customer = <<7>>
     OR EXISTS (SELECT FROM item WHERE number = o.id AND kind = 1 AND number < 20) FOR UPDATE;
 /* 12 */ SELECT note FROM orders o WHERE <<'x'>> IS NULL OR id IN (SELECT number FROM item WHERE kind = 1 AND number < 9);
+/* 12010 */ SELECT (SELECT count(*) FROM orders WHERE i.rank <> 0 AND id = 10 / i.rank OR phone = '57') FROM item i
+    WHERE kind = 0 AND number < 4;
 /* 2 */ SELECT rank FROM item WHERE kind = <<1>> AND number = <<4>> OR kind = <<2>> AND number = <<5>>;
 /* 2 */ SELECT rank FROM item WHERE (kind, number) IN ((<<1>>, <<4>>), (<<2>>, <<5|NULL>>));
 /* 1 */ SELECT rank FROM item WHERE number = <<77>>;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,7 +29,6 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.SubqueryRunner;
 import org.tarndb.planner.exec.subquery.SubqueryRunner.Kind;
-import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.AnyMatcher;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
@@ -38,13 +37,14 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.optimizer.predicate.Sargable;
+import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
@@ -165,10 +165,11 @@ final class Subqueries {
             return null;
         }
         RowEstimator estimator = new RowEstimator(compilation.newStatistics());
-        Predicate<Expr> isIndexed =
-                expr -> expr instanceof ColumnRef column && estimator.isIndexed(input, column.index());
+        IntPredicate isIndexed = column -> estimator.isIndexed(input, column);
+        TableTerms terms = TableTerms.ofColumns(Rels.types(input));
         if (!or.operands().stream()
-                .allMatch(operand -> Exprs.conjuncts(operand).stream().anyMatch(part -> searches(part, isIndexed)))) {
+                .allMatch(operand ->
+                        Exprs.conjuncts(operand).stream().anyMatch(part -> searches(part, terms, isIndexed)))) {
             return null;
         }
         List<RelNode> branches = new ArrayList<>();
@@ -185,17 +186,17 @@ final class Subqueries {
         return rel instanceof LogicalUnion || rel.getInputs().stream().anyMatch(Subqueries::hasUnion);
     }
 
-    /** Returns whether a condition equates an indexed column with constants or with the rows of a subquery. */
-    private boolean searches(Expr condition, Predicate<Expr> isIndexed) {
-        List<Expr> operands = Exprs.children(condition);
-        boolean equates = condition instanceof Subquery subquery
-                ? definition(subquery).runner.kind() != Kind.SCALAR && Rels.isRepeatable(definition(subquery).rel)
-                : condition instanceof InSet
-                        || condition instanceof AnyElement
-                        || (condition instanceof Call call && call.function() == Intrinsic.EQUAL);
-        return equates
-                && operands.stream().filter(Exprs::usesColumns).count() == 1
-                && operands.stream().anyMatch(isIndexed);
+    /** Returns whether a condition restricts an indexed column to constants or to the rows of a subquery. */
+    private boolean searches(Expr condition, TableTerms terms, IntPredicate isIndexed) {
+        if (condition instanceof Subquery subquery) {
+            return definition(subquery).runner.kind() != Kind.SCALAR
+                    && Rels.isRepeatable(definition(subquery).rel)
+                    && subquery.children().size() == 1
+                    && subquery.children().get(0) instanceof ColumnRef column
+                    && isIndexed.test(column.index());
+        }
+        Sargable sargable = Sargable.of(condition, terms);
+        return sargable != null && isIndexed.test(sargable.term());
     }
 
     /** Returns a semi or anti join for a conjunct, or null if it does not have a suitable form. */

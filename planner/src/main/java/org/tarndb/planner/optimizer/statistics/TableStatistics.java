@@ -67,6 +67,7 @@ public final class TableStatistics {
     private final List<ReadView> earlier;
     private final Function<TableDef, TableTerms> terms;
     private final Map<TableDef, Double> counts = new HashMap<>();
+    private final Map<TableDef, Double> rowBytes = new HashMap<>();
     private final Map<PrefixKey, Double> rowsPerValue = new HashMap<>();
 
     private final Map<Map.Entry<TableDef, Integer>, Double> sampledValues = new HashMap<>();
@@ -150,7 +151,6 @@ public final class TableStatistics {
             if (haveSameShape(expr, indexed)
                     && Boolean.TRUE.equals(guards.decide(
                             List.of(expr, indexed),
-                            true,
                             values -> NormalForm.of(Exprs.bindParameters(expr, values))
                                     .equals(indexed)))) {
                 return indexed;
@@ -182,7 +182,6 @@ public final class TableStatistics {
                 && Exprs.contains(Logical.and(List.of(premise, conclusion)), ParameterRef.class::isInstance)
                 && Boolean.TRUE.equals(guards.decide(
                         List.of(table, premise, conclusion),
-                        true,
                         values -> prover.implies(
                                 List.of(Exprs.bindParameters(premise, values)),
                                 List.of(Exprs.bindParameters(conclusion, values)))));
@@ -247,6 +246,19 @@ public final class TableStatistics {
         }
     }
 
+    /** Returns the size of a table's last row in bytes, as an estimate for all. */
+    public double rowBytes(TableDef table) {
+        Double bytes = rowBytes.get(table);
+        if (bytes == null) {
+            bytes = unlessCorrupted(() -> {
+                RowCursor cursor = view(table).scan(KeyRange.all(), true);
+                return cursor.next() ? cursor.row().length : 0;
+            });
+            rowBytes.put(table, bytes);
+        }
+        return bytes;
+    }
+
     /** Returns the size of an index, or of the table if {@code index} is null. A partial index may be smaller. */
     public double entries(TableDef table, @Nullable IndexDef index) {
         return index == null || index.coversAllRows() ? rows(table) : rows(table, index, KeyRange.all());
@@ -267,9 +279,12 @@ public final class TableStatistics {
         return OptionalDouble.empty();
     }
 
-    /** Estimates the distinct values of a column from a sample of rows, with the Duj1 estimator of Haas and Stokes ("Estimating the Number of Classes in a Finite Population", JASA 1998). Returns empty under SERIALIZABLE, where the reads would cause conflicts. */
+    /**
+     * Estimates the distinct values of a column from a sample of rows, with the Duj1 estimator of Haas and Stokes
+     * ("Estimating the Number of Classes in a Finite Population", JASA 1998).
+     */
     OptionalDouble sampleDistinctValues(TableDef table, int column) {
-        if (column >= table.columns().size() || current.tracksReads()) {
+        if (column >= table.columns().size()) {
             return OptionalDouble.empty();
         }
         Double estimate = sampledValues.get(Map.entry(table, column));
