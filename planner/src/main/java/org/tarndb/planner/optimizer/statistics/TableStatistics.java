@@ -220,7 +220,12 @@ public final class TableStatistics {
     }
 
     public double rows(TableDef table) {
-        return counts.computeIfAbsent(table, t -> (double) view(t).estimate());
+        Double rows = counts.get(table);
+        if (rows == null) {
+            rows = (double) view(table).estimate();
+            counts.put(table, rows);
+        }
+        return rows;
     }
 
     /** Returns whether a column has values that are stored outside their rows. */
