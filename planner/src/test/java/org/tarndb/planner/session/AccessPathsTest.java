@@ -87,6 +87,34 @@ class AccessPathsTest {
                 }));
     }
 
+    @Test
+    @Tag("slow")
+    void returnsSameRowsFromEarlierVersion() {
+        try (Client past = database.connect()) {
+            past.run("SET TIME ZONE 'America/New_York'");
+            past.run("SET DATABASE RETENTION INTERVAL '1' HOUR");
+            String version = " AS OF CSN " + database.database().confirmed().csn();
+            for (Case test : cases) {
+                String sql = VALUES.matcher(test.sql)
+                        .replaceAll(values ->
+                                Matcher.quoteReplacement(values.group(1).split("\\|")[0]));
+                if (sql.startsWith("SELECT") && !sql.contains("FOR UPDATE")) {
+                    String earlier = "WITH orders AS NOT MATERIALIZED (SELECT * FROM orders" + version
+                            + "), item AS NOT MATERIALIZED (SELECT * FROM item" + version + ") " + sql;
+                    assertEquals(
+                            outcome(plain, "BEGIN", List.of(), Integer.MAX_VALUE, sql),
+                            outcome(
+                                    past,
+                                    "BEGIN",
+                                    List.of("DELETE FROM item WHERE rank < 9"),
+                                    Integer.MAX_VALUE,
+                                    earlier),
+                            sql);
+                }
+            }
+        }
+    }
+
     private void check(Case test, String begin, List<String> writes) {
         int runs = VALUES.matcher(test.sql)
                 .results()
@@ -157,6 +185,27 @@ class AccessPathsTest {
         DefaultPreparedSql prepared = (DefaultPreparedSql) client.session().prepare(sql);
         client.session().execute(prepared, Client.parameters(value), 0).rows().close();
         return prepared.planned();
+    }
+
+    @Test
+    void scansCoveringIndexOfWideRows() {
+        client.run("CREATE TABLE page (id int PRIMARY KEY, kind int, body text)");
+        client.run("CREATE INDEX ON page (kind)");
+        client.run("INSERT INTO page SELECT n, n % 7, repeat('x', 900) FROM generate_series(1, 300) n");
+        assertTrue(client.text("EXPLAIN SELECT kind, count(*) FROM page GROUP BY 1")
+                .contains("IndexOnlyScan"));
+    }
+
+    @Test
+    void decidesConditionsForEachTimeZone() {
+        for (String zone : List.of("UTC", "Asia/Tokyo", "UTC")) {
+            try (Client other = database.connect()) {
+                other.run("SET TIME ZONE '" + zone + "'");
+                assertEquals(
+                        zone.equals("UTC") ? 3000L : 0L,
+                        other.value("SELECT count(*) FROM item WHERE extract(hour FROM to_timestamp(0)) = 0"));
+            }
+        }
     }
 
     @Test
