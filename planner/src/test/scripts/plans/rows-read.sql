@@ -53,6 +53,9 @@ CREATE INDEX ON item (at);
 /* 0 */ SELECT count(*) FROM orders WHERE note > 'a' AND <<1>> = <<0>>;
 /* 30 */ SELECT number FROM item WHERE state = <<'new'|'retry'>>;
 /* 3000 */ SELECT number FROM item WHERE state = <<'new'|'old'|NULL>> AND rank = <<200|5>>;
+/* 12 */ SELECT note FROM orders WHERE created > (SELECT max(created) FROM orders) - interval '5 min';
+/* 60 */ SELECT note FROM item i JOIN orders ON due BETWEEN date '2020-01-01' + i.rank AND date '2020-01-02' + i.rank
+    WHERE kind = 1 AND number < <<20>>;
 /* 0 */ SELECT note FROM orders WHERE shipped > now() - interval '1 day';
 /* 0 */ SELECT note FROM orders WHERE due >= current_date + <<10000>>::int;
 /* 12 */ SELECT note FROM orders WHERE shipped IS NOT DISTINCT FROM <<NULL|'2024-03-08 00:05Z'>>;
@@ -99,6 +102,21 @@ CREATE INDEX ON item (at);
 /* 3 */ SELECT kind, min(number) FROM item WHERE kind >= <<1>> GROUP BY kind;
 /* 4 */ SELECT DISTINCT ON (status) note FROM orders ORDER BY status DESC, created DESC, id DESC;
 /* 210 */ SELECT note FROM orders WHERE status = <<'done'>> ORDER BY created, id LIMIT <<10>> OFFSET <<200>>;
+/* 64 */ SELECT created FROM orders UNION SELECT at FROM item ORDER BY 1 DESC LIMIT 5;
+/* 32 */ SELECT count(*) FROM (SELECT note FROM orders ORDER BY due FETCH FIRST 4 ROWS WITH TIES) s;
+/* 32 */ SELECT * FROM (SELECT DISTINCT ON (due) due, id FROM orders ORDER BY due, id) s ORDER BY due LIMIT 3;
+/* 64 */ SELECT id, rank() OVER w, lead(note) OVER w, sum(total) OVER w FROM orders WINDOW w AS (ORDER BY id DESC)
+    ORDER BY id DESC LIMIT <<20>>;
+/* 160 */ SELECT id, dense_rank() OVER w, count(*) OVER w FROM orders WINDOW w AS (ORDER BY due) ORDER BY due, id LIMIT 9;
+/* 200 */ SELECT id, n FROM (SELECT id, customer, count(*) OVER w AS n, row_number() OVER w AS place FROM orders
+    WINDOW w AS (PARTITION BY customer ORDER BY total, id ROWS BETWEEN 1 PRECEDING AND 2 FOLLOWING)) s
+    WHERE place <= 2 ORDER BY customer DESC, id LIMIT 6;
+/* 32 */ SELECT count(*) FROM (SELECT DISTINCT note FROM orders LIMIT 5) s;
+/* 2000 */ SELECT note FROM orders WHERE created < <<'2024-01-01 04:00'|'2024-01-05'>> ORDER BY id DESC LIMIT 20;
+/* 2000 */ SELECT id FROM orders WHERE due > <<'2025-03-01'>> ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED;
+/* 0 */ SELECT count(1) FROM orders;
+/* 32 */ SELECT note FROM orders WHERE note LIKE '%e%' AND data IS NOT NULL AND length(note) > 3 AND data - 'ref' = '{}'
+    AND lower(note) = note ORDER BY created DESC, id DESC LIMIT 5;
 /* 4 */ SELECT min(id), max(id), min(created), max(shipped) FROM orders;
 /* 2 */ SELECT min(created), max(created) FROM orders WHERE status IN (<<'void'>>, <<'done'>>);
 /* 1 */ SELECT max(id) FROM orders WHERE paid = <<true|false>>;
@@ -113,6 +131,14 @@ CREATE INDEX ON item (at);
 /* 25 */ SELECT note FROM orders WHERE id = 600 OR 10 / (id - 600) = 0 AND customer = 0;
 /* 20 */ SELECT note FROM orders WHERE shipped IS NULL OR shipped > <<'2024-03-12 03:55Z'>>;
 /* 80 */ SELECT note FROM orders WHERE status = <<'open'>> OR customer = <<7>> ORDER BY created DESC, id DESC LIMIT 5;
+/* 15 */ SELECT note FROM orders o WHERE id = <<607>> OR customer IN (SELECT rank FROM item WHERE kind = 1 AND number = <<7>>);
+/* 15 */ SELECT note FROM orders WHERE email LIKE <<'user123%'>> OR id IN (SELECT rank FROM item WHERE kind = 1 AND number = 7);
+/* 15 */ DELETE FROM orders WHERE id IN (SELECT number FROM item WHERE kind = 1 AND number < <<9>>) OR phone = <<'54'|'55'>>;
+/* 25 */ SELECT note FROM orders o WHERE customer = <<7>>
+    OR EXISTS (SELECT FROM item WHERE number = o.id AND kind = 1 AND number < 20) FOR UPDATE;
+/* 12 */ SELECT note FROM orders o WHERE <<'x'>> IS NULL OR id IN (SELECT number FROM item WHERE kind = 1 AND number < 9);
+/* 12010 */ SELECT (SELECT count(*) FROM orders WHERE i.rank <> 0 AND id = 10 / i.rank OR phone = '57') FROM item i
+    WHERE kind = 0 AND number < 4;
 /* 2 */ SELECT rank FROM item WHERE kind = <<1>> AND number = <<4>> OR kind = <<2>> AND number = <<5>>;
 /* 2 */ SELECT rank FROM item WHERE (kind, number) IN ((<<1>>, <<4>>), (<<2>>, <<5|NULL>>));
 /* 1 */ SELECT rank FROM item WHERE number = <<77>>;

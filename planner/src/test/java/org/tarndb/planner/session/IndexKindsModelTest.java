@@ -15,6 +15,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.txn.TestStorage;
 
 /**
  * A model-based test of index maintenance. Each random change is applied to table {@code a}, which has every kind of
@@ -60,7 +61,8 @@ class IndexKindsModelTest {
 
     private static final class Run implements AutoCloseable {
         final DeterministicScheduler scheduler = new DeterministicScheduler(5);
-        final InMemoryDatabase db = new InMemoryDatabase(scheduler);
+        final InMemoryDatabase db =
+                new InMemoryDatabase(InMemoryDatabase.env(scheduler), TestStorage.MEMORY.optionsWithLargeValues());
         final Client client = db.connect();
         final Client builder = db.connect();
         final Random random;

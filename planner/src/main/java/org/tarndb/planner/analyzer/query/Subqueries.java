@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.expr.ParameterRef;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,6 +16,7 @@ import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.logical.LogicalUnion;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.print.SqlPrinter;
@@ -38,10 +39,15 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.optimizer.predicate.Sargable;
+import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -54,6 +60,9 @@ import org.tarndb.storage.type.SqlType;
  * </ul>
  */
 final class Subqueries {
+    /** Each branch of an OR that becomes a union reads the input again. */
+    private static final int MAX_BRANCHES = 4;
+
     private final QueryCompilation compilation;
     private final Map<Subquery.Body, Definition> definitions = new IdentityHashMap<>();
     private final Map<Occurrence, Expr> expressions = new HashMap<>();
@@ -113,13 +122,20 @@ final class Subqueries {
 
     /** Builds a filter. Cheap conjuncts come first, and volatile ones get a node of their own, which no rule moves. */
     RelNode filter(RelNode input, Expr condition) {
-        Map<Boolean, List<Expr>> conjunctsByCost = Exprs.conjuncts(condition).stream()
+        // A constant may decide an OR, as in "? IS NULL OR EXISTS (...)", and leave a subquery that can be joined.
+        Expr simplified = occurIn(condition) && !Exprs.isVolatile(condition)
+                ? new ConstantConditions(compilation.sources().guards()).condition(condition)
+                : condition;
+        Map<Boolean, List<Expr>> conjunctsByCost = Exprs.conjuncts(simplified).stream()
                 .flatMap(conjunct -> Exprs.factor(conjunct).stream())
                 .collect(Collectors.partitioningBy(conjunct -> occurIn(conjunct) || Exprs.isVolatile(conjunct)));
         RelNode rel = Rels.filter(input, Logical.and(conjunctsByCost.getOrDefault(false, List.of())));
         for (Expr conjunct : conjunctsByCost.getOrDefault(true, List.of())) {
             compilation.countRelation();
             RelNode join = semiJoin(rel, conjunct);
+            if (join == null && !Exprs.contains(simplified, CorrelationRef.class::isInstance)) {
+                join = union(rel, conjunct);
+            }
             if (join == null) {
                 AggregateJoiner joiner = new AggregateJoiner(rel);
                 Expr remaining = joiner.replace(conjunct);
@@ -134,6 +150,53 @@ final class Subqueries {
         AggregateJoiner joiner = new AggregateJoiner(input);
         List<Expr> remaining = exprs.stream().map(joiner::replace).toList();
         return Rels.project(joiner.rel, remaining);
+    }
+
+    /**
+     * Rewrites {@code a = x OR b IN (SELECT ...)} as a union, in which each branch rejects the rows of the earlier ones.
+     * Returns null unless every operand can use an index.
+     */
+    private @Nullable RelNode union(RelNode input, Expr conjunct) {
+        if (!(conjunct instanceof Logical or)
+                || or.operands().size() > MAX_BRANCHES
+                || Exprs.isVolatile(or)
+                || !Rels.isRepeatable(input)
+                || hasUnion(input)) {
+            return null;
+        }
+        RowEstimator estimator = new RowEstimator(compilation.newStatistics());
+        IntPredicate isIndexed = column -> estimator.isIndexed(input, column);
+        TableTerms terms = TableTerms.ofColumns(Rels.types(input));
+        if (!or.operands().stream()
+                .allMatch(operand ->
+                        Exprs.conjuncts(operand).stream().anyMatch(part -> searches(part, terms, isIndexed)))) {
+            return null;
+        }
+        List<RelNode> branches = new ArrayList<>();
+        RelNode remaining = input;
+        for (Expr operand : or.operands()) {
+            branches.add(filter(remaining, operand));
+            remaining = Rels.filter(remaining, Call.of(Intrinsic.IS_NOT_TRUE, SqlType.BOOLEAN, operand));
+        }
+        return LogicalUnion.create(branches, true);
+    }
+
+    /** Copying an input that has been copied before could make the query grow exponentially. */
+    private static boolean hasUnion(RelNode rel) {
+        return rel instanceof LogicalUnion || rel.getInputs().stream().anyMatch(Subqueries::hasUnion);
+    }
+
+    /** Returns whether a condition restricts an indexed column to constants or to the rows of a subquery. */
+    private boolean searches(Expr condition, TableTerms terms, IntPredicate isIndexed) {
+        if (condition instanceof Subquery subquery) {
+            return definition(subquery).runner.kind() != Kind.SCALAR
+                    && Rels.isRepeatable(definition(subquery).rel)
+                    && subquery.children().size() == 1
+                    && subquery.children().get(0) instanceof ColumnRef column
+                    && isIndexed.test(column.index());
+        }
+        Sargable sargable = Sargable.of(condition, terms);
+        return sargable != null && isIndexed.test(sargable.term());
     }
 
     /** Returns a semi or anti join for a conjunct, or null if it does not have a suitable form. */
@@ -159,7 +222,9 @@ final class Subqueries {
             Projection withOperands = new Projection();
             withOperands.addAll(Rels.columns(left));
             List<Expr> keys = operands.stream()
-                    .map(operand -> operand instanceof ColumnRef || isConstant(operand) ? operand : withOperands.reference(operand))
+                    .map(operand -> operand instanceof ColumnRef || isConstant(operand)
+                            ? operand
+                            : withOperands.reference(operand))
                     .toList();
             Expr condition = substitute(test, keys, withOperands.size());
             return Rels.firstColumns(
@@ -168,7 +233,9 @@ final class Subqueries {
         }
         int id = definition.runner.correlationId();
         List<Expr> outerOperands = IntStream.range(outerValues, values.size())
-                .mapToObj(i -> isConstant(values.get(i)) ? values.get(i) : new CorrelationRef(id, i, values.get(i).type(), true))
+                .mapToObj(i -> isConstant(values.get(i))
+                        ? values.get(i)
+                        : new CorrelationRef(id, i, values.get(i).type(), true))
                 .toList();
         return Rels.correlate(left, Rels.filter(definition.rel, substitute(test, outerOperands, 0)), id, values, type);
     }
@@ -259,7 +326,9 @@ final class Subqueries {
                     node -> node instanceof ColumnRef column
                             && (column.index() < operands.size()
                                     ? operands.get(column.index()).nullable()
-                                    : columns.get(column.index() - operands.size()).column().nullable()));
+                                    : columns.get(column.index() - operands.size())
+                                            .column()
+                                            .nullable()));
             parts.add(nullable ? Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, part) : part);
         }
         return Logical.and(parts);

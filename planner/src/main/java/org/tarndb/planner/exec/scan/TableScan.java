@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -40,6 +39,10 @@ public record TableScan(
         implements Plan {
     public TableScan {
         columns = List.copyOf(columns);
+    }
+
+    public TableScan withColumns(List<Integer> changed) {
+        return new TableScan(table, index, indexOnly, changed, bounds, order, filter, estimatedRows);
     }
 
     /** Returns the same scan, but only of the first key with each value of some leading key parts. */
@@ -80,7 +83,7 @@ public record TableScan(
     }
 
     @Override
-    public Operator createOperator(ExecutionContext context) {
+    public ScanOperator createOperator(ExecutionContext context) {
         TableView view = context.table(table);
         KeyRanges keys = new KeyRanges(view, index, context);
         List<KeyRange> ranges = order.merges() ? List.of(KeyRange.all()) : keys.of(bounds);

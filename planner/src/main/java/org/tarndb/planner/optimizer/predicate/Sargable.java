@@ -1,9 +1,9 @@
 package org.tarndb.planner.optimizer.predicate;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyBounds.Match;
@@ -52,8 +52,8 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         return Stream.concat(
                 points.stream().map(Point::value),
                 intervals.stream()
-                        .flatMap(interval -> Stream.concat(
-                                Stream.ofNullable(interval.lower), Stream.ofNullable(interval.upper))));
+                        .flatMap(interval ->
+                                Stream.concat(Stream.ofNullable(interval.lower), Stream.ofNullable(interval.upper))));
     }
 
     public boolean isPoint() {
@@ -106,11 +106,10 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         return new Sargable(term, List.of(), List.of(merged), exact && other.exact);
     }
 
-    /** Returns the number of allowed values, assuming a typical length for arrays. */
+    /** Returns roughly the number of allowed values, in constant time. */
     public int estimatedPoints() {
-        return points.stream()
-                .mapToInt(point -> point.match == Match.ANY_ELEMENT ? ESTIMATED_ARRAY_LENGTH : 1)
-                .sum();
+        boolean arrays = !points.isEmpty() && points.get(0).match == Match.ANY_ELEMENT;
+        return points.size() * (arrays ? ESTIMATED_ARRAY_LENGTH : 1);
     }
 
     /** Returns the opposite comparison if this is a single interval with one end, otherwise null. */

@@ -1,6 +1,5 @@
 package org.tarndb.planner.optimizer.statistics;
 
-import org.tarndb.planner.algebra.VirtualTable;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -21,6 +20,7 @@ import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,8 @@ import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.algebra.SnapshotRelation;
-import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.algebra.VirtualTable;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -166,8 +167,7 @@ public final class RowEstimator {
     /** Estimates the number of distinct values of a field, or returns {@code fallback} if no index provides statistics. */
     double distinct(RelNode rel, int field, double fallback) {
         Origin origin = origin(rel, field);
-        OptionalDouble base =
-                origin == null ? OptionalDouble.empty() : indexedValues(origin);
+        OptionalDouble base = origin == null ? OptionalDouble.empty() : indexedValues(origin);
         return base.isPresent() ? Math.min(base.getAsDouble(), Math.max(1, rows(rel))) : fallback;
     }
 
@@ -177,9 +177,7 @@ public final class RowEstimator {
             return distinct(rel, field.getIndex(), fallback);
         }
         Origin origin = expressionOrigin(rel, expression);
-        return origin == null
-                ? fallback
-                : indexedValues(origin).orElse(fallback);
+        return origin == null ? fallback : indexedValues(origin).orElse(fallback);
     }
 
     /** Returns the number of distinct values according to an index, or to the declaration of a system view. */
@@ -190,10 +188,9 @@ public final class RowEstimator {
         return OptionalDouble.of(origin.view().distinctValues(origin.term));
     }
 
-    /** Estimates the number of distinct values of a field from a sample of its table. */
-    public double sampledDistinct(RelNode rel, int field) {
+    /** Estimates the number of distinct values of a field from a sample of its table, or returns {@code fallback}. */
+    public double sampledDistinct(RelNode rel, int field, double fallback) {
         Origin origin = origin(rel, field);
-        double fallback = distinct(rel, field);
         return origin == null || origin.table == null
                 ? fallback
                 : statistics.sampleDistinctValues(origin.table, origin.term).orElse(fallback);
@@ -242,6 +239,11 @@ public final class RowEstimator {
         }
         if (rel instanceof Project project) {
             RexNode expression = project.getProjects().get(field);
+            if (expression instanceof RexCall call
+                    && Rexes.toExpr(call) instanceof CastExpr cast
+                    && cast.preservesValues()) {
+                expression = call.getOperands().get(0);
+            }
             return expression instanceof RexInputRef input
                     ? origin(project.getInput(), input.getIndex())
                     : expressionOrigin(project.getInput(), expression);

@@ -67,6 +67,7 @@ public final class TableStatistics {
     private final List<ReadView> earlier;
     private final Function<TableDef, TableTerms> terms;
     private final Map<TableDef, Double> counts = new HashMap<>();
+    private final Map<TableDef, Double> rowBytes = new HashMap<>();
     private final Map<PrefixKey, Double> rowsPerValue = new HashMap<>();
 
     private final Map<Map.Entry<TableDef, Integer>, Double> sampledValues = new HashMap<>();
@@ -150,7 +151,6 @@ public final class TableStatistics {
             if (haveSameShape(expr, indexed)
                     && Boolean.TRUE.equals(guards.decide(
                             List.of(expr, indexed),
-                            true,
                             values -> NormalForm.of(Exprs.bindParameters(expr, values))
                                     .equals(indexed)))) {
                 return indexed;
@@ -182,7 +182,6 @@ public final class TableStatistics {
                 && Exprs.contains(Logical.and(List.of(premise, conclusion)), ParameterRef.class::isInstance)
                 && Boolean.TRUE.equals(guards.decide(
                         List.of(table, premise, conclusion),
-                        true,
                         values -> prover.implies(
                                 List.of(Exprs.bindParameters(premise, values)),
                                 List.of(Exprs.bindParameters(conclusion, values)))));
@@ -195,10 +194,16 @@ public final class TableStatistics {
             ToDoubleBiFunction<TableView, EvaluationContext> count,
             DoubleSupplier fallback) {
         if (current.catalog().table(table.id()) != table) {
-            return guards.estimate(key, false, (view, values) -> count.applyAsDouble(view(table), values), fallback);
+            return guards.estimate(
+                    key,
+                    PlanGuards.Kind.ROWS,
+                    false,
+                    (view, values) -> count.applyAsDouble(view(table), values),
+                    fallback);
         }
         return guards.estimate(
                 key,
+                PlanGuards.Kind.ROWS,
                 rows(table) > SMALL_TABLE_ROWS,
                 (view, values) -> count.applyAsDouble(view.statistics(table), values),
                 fallback);
@@ -215,7 +220,17 @@ public final class TableStatistics {
     }
 
     public double rows(TableDef table) {
-        return counts.computeIfAbsent(table, t -> (double) view(t).estimate());
+        Double rows = counts.get(table);
+        if (rows == null) {
+            rows = (double) view(table).estimate();
+            counts.put(table, rows);
+        }
+        return rows;
+    }
+
+    /** Returns whether a column has values that are stored outside their rows. */
+    public boolean hasLargeValues(TableDef table, int ordinal) {
+        return !view(table).largeValues().store(table.columnId(ordinal)).isEmpty();
     }
 
     /** Returns the number of rows in a range of an index, or of the primary key if {@code index} is null. */
@@ -234,6 +249,19 @@ public final class TableStatistics {
             }
             return 1;
         }
+    }
+
+    /** Returns the size of a table's last row in bytes, as an estimate for all. */
+    public double rowBytes(TableDef table) {
+        Double bytes = rowBytes.get(table);
+        if (bytes == null) {
+            bytes = unlessCorrupted(() -> {
+                RowCursor cursor = view(table).scan(KeyRange.all(), true);
+                return cursor.next() ? cursor.row().length : 0;
+            });
+            rowBytes.put(table, bytes);
+        }
+        return bytes;
     }
 
     /** Returns the size of an index, or of the table if {@code index} is null. A partial index may be smaller. */
@@ -256,25 +284,33 @@ public final class TableStatistics {
         return OptionalDouble.empty();
     }
 
-    /** Estimates the distinct values of a column from a sample of rows, with the Duj1 estimator of Haas and Stokes ("Estimating the Number of Classes in a Finite Population", JASA 1998). Returns empty under SERIALIZABLE, where the reads would cause conflicts. */
+    /**
+     * Estimates the distinct values of a column from a sample of rows, with the Duj1 estimator of Haas and Stokes
+     * ("Estimating the Number of Classes in a Finite Population", JASA 1998).
+     */
     OptionalDouble sampleDistinctValues(TableDef table, int column) {
-        if (column >= table.columns().size() || current.tracksReads()) {
+        if (column >= table.columns().size()) {
             return OptionalDouble.empty();
         }
         Double estimate = sampledValues.get(Map.entry(table, column));
         if (estimate == null) {
-            Collection<Integer> frequencies = sampleFrequencies(table, column);
-            double sampled = frequencies.stream().mapToInt(Integer::intValue).sum();
-            double singletons = Collections.frequency(frequencies, 1);
-            estimate = sampled == 0
-                    ? 1
-                    : sampled
-                            * frequencies.size()
-                            / (sampled - singletons + singletons * sampled / Math.max(sampled, rows(table)));
+            estimate = unlessCorrupted(() -> distinctInSample(table, column));
             sampledValues.put(Map.entry(table, column), estimate);
         }
         return OptionalDouble.of(estimate);
     }
+
+    private double distinctInSample(TableDef table, int column) {
+        Collection<Integer> frequencies = sampleFrequencies(table, column);
+        double sampled = frequencies.stream().mapToInt(Integer::intValue).sum();
+        double singletons = Collections.frequency(frequencies, 1);
+        return sampled == 0
+                ? 1
+                : sampled
+                        * frequencies.size()
+                        / (sampled - singletons + singletons * sampled / Math.max(sampled, rows(table)));
+    }
+
     /** Returns how often each value occurs in a sample. Hash codes stand in for the values, which may be large. */
     private Collection<Integer> sampleFrequencies(TableDef table, int column) {
         byte[] first = firstKey(table, null, KeyRange.all(), false);
