@@ -316,13 +316,13 @@ class OnlineConstraintsTest {
                 "INSERT INTO t VALUES (50, 77); INSERT INTO p VALUES (77); true",
                 "INSERT INTO t VALUES (50, 77); UPDATE t SET v = NULL WHERE v = 77; true",
                 "INSERT INTO t VALUES (50, 77); UPDATE t SET id = 51 WHERE v = 77; false",
-                "INSERT INTO t VALUES (50, 5); DELETE FROM p WHERE id = 5; false",
-                "INSERT INTO t VALUES (50, 5); UPDATE p SET id = 55 WHERE id = 5; false",
+                "INSERT INTO t VALUES (50, 5); DELETE FROM p WHERE id = 5; true",
             })
     void validationSeesConcurrentWrites(String before, String during, boolean valid) throws SQLException {
         run(connection, before);
         run(connection, BuildCase.FOREIGN_KEY.nowait());
         run(connection, "ALTER JOB c PAUSE");
+        assertState("23503", () -> run(connection, "UPDATE p SET id = 55 WHERE id = 5"));
         run(connection, during);
         run(connection, "ALTER JOB c SET (max_rows_per_second = DEFAULT)");
         run(connection, "ALTER JOB c RESUME");
