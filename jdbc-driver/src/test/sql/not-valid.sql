@@ -266,7 +266,8 @@ SELECT conname, convalidated FROM pg_constraint WHERE conrelid = 'e'::regclass;
 -- SET DEFAULT fails at once if the default is the removed key. Other defaults are checked at commit.
 CREATE TABLE kinds (id int PRIMARY KEY);
 CREATE TABLE things (kind int DEFAULT 1);
-ALTER TABLE things ADD FOREIGN KEY (kind) REFERENCES kinds ON DELETE SET DEFAULT ON UPDATE SET DEFAULT INITIALLY DEFERRED NOT VALID;
+ALTER TABLE things ADD FOREIGN KEY (kind) REFERENCES kinds
+    ON DELETE SET DEFAULT ON UPDATE SET DEFAULT INITIALLY DEFERRED NOT VALID;
 INSERT INTO kinds VALUES (1), (2);
 --> COUNT 2
 INSERT INTO things VALUES (2);

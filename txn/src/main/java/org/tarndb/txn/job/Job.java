@@ -508,7 +508,7 @@ public final class Job {
         if (options == null && (kind() != JobKind.FOREIGN_KEY || lacksIndexesIn(confirmed) || !pipeline.isLeader())) {
             options = Map.of();
         }
-        // A former leader also drops the settings that it kept in memory, because nobody could change them.
+        // A former leader also drops its in-memory settings, because ALTER JOB fails on a follower.
         if (options != null && (!options.equals(followedOptions) || !pipeline.isLeader())) {
             followedOptions = options;
             apply(JobSettings.of(options));
