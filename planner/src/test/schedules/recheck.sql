@@ -408,3 +408,65 @@ b: BEGIN; SELECT id FROM (SELECT * FROM t ORDER BY id FOR UPDATE) s WHERE n = 0
 a: UPDATE t SET n = 0 WHERE id = 3; COMMIT
 --> b: [[2]]
 b: COMMIT
+
+-- With a correlated FROM clause, IN is still a join, but EXISTS is evaluated again.
+a: CREATE TABLE g (id int PRIMARY KEY); INSERT INTO g VALUES (1), (2), (5)
+--> a: 3
+a: CREATE TABLE t (id int PRIMARY KEY, k int); INSERT INTO t VALUES (1, 1), (2, 1), (3, 1), (4, 1)
+--> a: 4
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: SELECT id FROM t WHERE id * 0 + 1 IN (SELECT x FROM unnest(ARRAY[k]) x) ORDER BY id FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1], [2], [3], [4]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: SELECT id FROM t WHERE id * 0 + 1 IN (SELECT d.id FROM (SELECT * FROM g WHERE g.id = k) d) ORDER BY id FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: SELECT id FROM t WHERE id * 0 + 1 IN (SELECT h.id FROM g LEFT JOIN g h ON h.id = g.id AND h.id = k) ORDER BY id FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1], [2], [3], [4]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: SELECT id FROM t WHERE EXISTS (SELECT FROM unnest(ARRAY[k]) x WHERE x < 3) ORDER BY id FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1], [2]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: SELECT id FROM t WHERE EXISTS (SELECT FROM (SELECT * FROM g WHERE g.id = k) d) ORDER BY id FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1], [2], [3]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: SELECT id FROM t WHERE NOT EXISTS (SELECT FROM g JOIN g h ON h.id = g.id AND h.id = k AND h.id > 1) ORDER BY id FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1], [4]]
+a: UPDATE t SET k = 1
+--> a: 4
+a: BEGIN; UPDATE t SET k = (ARRAY[1, 2, 5, 7])[id]
+--> a: 4
+b: SELECT id FROM t WHERE 1 IN (SELECT x FROM unnest(ARRAY[k]) x) ORDER BY id FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1]]

@@ -238,14 +238,6 @@ public final class RowScope implements Scope {
         return condition;
     }
 
-    /** Returns the recorded conditions of WHERE and of inner joins. */
-    public List<Expr> rejectingConditions() {
-        return conditions.stream()
-                .filter(condition -> condition.nullEnd() == 0)
-                .map(Recheck.Condition::test)
-                .toList();
-    }
-
     /**
      * Creates the recheck of a projection of this row, adding the columns that it needs.
      *

@@ -16,8 +16,8 @@ import org.tarndb.planner.expr.Expr;
  */
 record AnalyzedQuery(
         RelNode input, List<OutputColumn> columns, @Nullable Source source) {
-    /** The rows of a FROM clause that satisfy WHERE, with the conditions of WHERE and of the inner joins. */
-    record Source(RelNode rows, List<Expr> conditions) {}
+    /** A FROM clause, its rows that satisfy WHERE, and that condition. */
+    record Source(RelNode from, RelNode rows, Expr where) {}
 
     AnalyzedQuery(RelNode input, List<OutputColumn> columns) {
         this(input, columns, null);

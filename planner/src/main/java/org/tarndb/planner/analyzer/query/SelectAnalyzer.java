@@ -45,8 +45,9 @@ final class SelectAnalyzer {
     }
 
     AnalyzedQuery analyze(QueryExpression clauses) {
-        pipeline.filter(from.row().where(condition(select.where(), calls.scope("WHERE"))));
-        Source source = new Source(pipeline.rel(), from.row().rejectingConditions());
+        Expr where = from.row().where(condition(select.where(), calls.scope("WHERE")));
+        pipeline.filter(where);
+        Source source = new Source(from.rel(), pipeline.rel(), where);
         Expr having = condition(select.having(), calls.scope("HAVING", CallKind.AGGREGATE, CallKind.GROUPING));
         Expr qualify = condition(
                 select.qualify(),

@@ -8,11 +8,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
@@ -256,7 +260,13 @@ final class Subqueries {
         Definition definition = definition(subquery);
         SubqueryRunner runner = definition.runner;
         Source source = definition.query.source();
-        boolean exists = runner.kind() == Kind.EXISTS && source != null;
+        boolean exists = runner.kind() == Kind.EXISTS
+                && source != null
+                && !runner.hasHiddenInputs()
+                && !Rels.contains(
+                        source.from(),
+                        part -> part instanceof CorrelationRef reference
+                                && reference.correlationId() == runner.correlationId());
         int count = subquery.children().size();
         boolean compares = subquery.children().subList(runner.outerValues(), count).stream()
                 .anyMatch(operand ->
@@ -274,11 +284,11 @@ final class Subqueries {
         List<Expr> columns = Rels.columns(rows);
         List<Expr> tests = new ArrayList<>();
         if (source != null && (exists || source.rows() == definition.query.input())) {
-            rows = source.rows();
+            rows = filterTwice(source.rows(), expr -> shift(expr, id, count));
             columns = OutputColumn.exprs(definition.query.columns());
-            for (Expr condition : Exprs.conjuncts(Logical.and(source.conditions()))) {
+            for (Expr condition : Exprs.conjuncts(source.where())) {
                 Expr shifted = shift(condition, id, count);
-                if (!shifted.equals(condition)) {
+                if (occurIn(condition) && !shifted.equals(condition)) {
                     // A nested subquery is a join only if it depends on one side of this join.
                     tests.add(Exprs.usesColumns(condition) ? shifted : forRecheck(condition, shifted));
                 }
@@ -296,6 +306,19 @@ final class Subqueries {
         RelNode matches = Rels.project(filter(rows, Logical.and(tests)), List.of());
         definitions.put(both, new Definition(both, matches, Literal.TRUE, new AnalyzedQuery(matches, List.of())));
         return new Subquery(both, values, SqlType.BOOLEAN, subquery.volatility());
+    }
+
+    /** Adds the shifted form of each condition in the part of a tree that PostgreSQL flattens into the outer join tree. */
+    private static RelNode filterTwice(RelNode rel, UnaryOperator<Expr> shift) {
+        boolean filters =
+                rel instanceof Filter || (rel instanceof Join join && join.getJoinType() == JoinRelType.INNER);
+        if (filters || rel instanceof Project) {
+            RelNode result = Rels.mapInputs(rel, input -> filterTwice(input, shift));
+            return filters ? Rels.filter(result, shift.apply(Logical.and(Rels.expressions(rel)))) : result;
+        }
+        return rel instanceof Join || rel instanceof Correlate
+                ? rel.copy(rel.getTraitSet(), List.of(filterTwice(rel.getInput(0), shift), rel.getInput(1)))
+                : rel;
     }
 
     /** Rewrites the references to a correlation variable to read the values that are {@code offset} positions later. */
