@@ -580,7 +580,7 @@ public final class Transaction {
         }
         context.pipeline.awaitCapacity(context.env.waits());
         context.throttle(state.changes(), state.abortSignal());
-        context.awaitJobs(state.changes().writeSet());
+        context.awaitJobs(state.changes().writeSet(), state.abortSignal());
         context.releaseDiskReserveFor(state.changes());
         Catalog known = state.firstCatalog();
         while (true) {

@@ -5,12 +5,15 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.txn.view.WriteSet;
 
 /**
- * The delay that a job imposes on the commits to its table when it cannot catch up with them. Each commit waits in
- * proportion to its own size, and outside the commit latch, so that it holds up no other commit.
+ * The delay that a job imposes on the commits to its table when it cannot catch up with them. A commit waits in
+ * proportion to its size, outside the commit latch, and keeps its locks.
  *
  * @param lifted ends all waits when it is set
  */
 public record WriteDelay(long tableId, long nanosPerRow, Signal lifted) {
+    /** The interval at which a waiting commit checks for cancellation. */
+    public static final long POLL_NANOS = 100_000_000;
+
     /** Larger rows count as several. */
     private static final int ROW_BYTES = 1024;
 

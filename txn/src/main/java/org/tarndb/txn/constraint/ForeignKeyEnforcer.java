@@ -303,7 +303,7 @@ public final class ForeignKeyEnforcer {
 
     /**
      * Collects the added references or the removed keys since SET CONSTRAINTS checked a foreign key. Returns false if
-     * it has not, or if DDL has followed.
+     * the whole write set must be checked.
      */
     private boolean collectSinceLastCheck(ForeignKeyMapping mapping, boolean removed) {
         Changes checked = statement.transaction().constraintModes().checkedChanges(mapping.key());

@@ -259,11 +259,14 @@ public final class Replica {
     private void execute(List<LogEntry.Item> items, LogPosition position) {
         context.awaitWriteCapacity(closing);
         try (Pin pin = context.stores.pin()) {
+            DatabaseVersion before = pipeline.tip();
+            List<Replay.Commit> first = replay(before, items);
+            first.forEach(commit -> context.awaitJobs(commit.rows(), closing));
+            // The wait lets a job install its step, and a large entry must not be replayed under the latch for that.
             DatabaseVersion base = pipeline.tip();
-            List<Replay.Commit> optimistic = replay(base, items);
-            optimistic.forEach(commit -> context.awaitJobs(commit.rows()));
+            List<Replay.Commit> optimistic = base == before ? first : replay(base, items);
             pipeline.underLatch(() -> {
-                // Only an index build step can have moved a follower's tip.
+                // Only a step of a job can have moved a follower's tip.
                 List<Replay.Commit> commits = pipeline.tip() == base ? optimistic : replay(pipeline.tip(), items);
                 commits.forEach(commit -> pipeline.applyCommitted(commit.version(), commit.id()));
                 pipeline.setPosition(position);

@@ -20,7 +20,10 @@ public final class ConstraintModes {
 
     private final Map<Long, Boolean> byKey;
 
-    /** The transaction's changes when a key or {@link #ALL_KEYS} last became immediate. They retain replaced rows. */
+    /**
+     * The transaction's changes when a key or {@link #ALL_KEYS} last became immediate. The references are soft because
+     * old write sets retain replaced rows.
+     */
     private final Map<Long, SoftReference<Changes>> checked;
 
     private ConstraintModes(

@@ -130,12 +130,16 @@ public final class TransactionContext {
         }
     }
 
-    /** Slows a commit that changes the table of a job that cannot catch up otherwise. */
-    public void awaitJobs(WriteSet writeSet) {
+    /** Slows a commit that changes the table of a job that cannot catch up otherwise. Throws if it is canceled. */
+    public void awaitJobs(WriteSet writeSet, Cancellation cancellation) {
         for (WriteDelay delay : pipeline.writeDelays()) {
-            long nanos = delay.nanosFor(writeSet);
-            if (nanos > 0) {
-                env.waits().awaitUninterruptibly(delay.lifted(), env.clock().deadlineAfter(nanos));
+            for (long nanos = delay.nanosFor(writeSet);
+                    nanos > 0 && !delay.lifted().isSet();
+                    nanos -= WriteDelay.POLL_NANOS) {
+                cancellation.throwIfCancelled();
+                env.waits()
+                        .awaitUninterruptibly(
+                                delay.lifted(), env.clock().deadlineAfter(Math.min(nanos, WriteDelay.POLL_NANOS)));
             }
         }
     }
