@@ -8,7 +8,8 @@ CREATE TABLE orders (id bigint, customer int NOT NULL, status varchar(10) NOT NU
 INSERT INTO orders SELECT n, n % 600, CASE WHEN n % 500 = 0 THEN 'open' WHEN n % 3 = 0 THEN 'void' ELSE 'done' END,
     timestamp '2024-01-01' + (n + 1) / 2 * interval '2 min',
     CASE WHEN n % 700 > 0 THEN timestamptz '2024-03-08 00:00Z' + n * interval '1 min' END, date '2020-01-01' + n / 3,
-    n * 7 % 6000 * 0.25, n * 0.1, 'c' || n, 'user' || n || '@example.com', '5' || n, nullif(n % 400 > 0, n % 800 = 0 AND n < 900),
+    n * 7 % 6000 * 0.25, n * 0.1, 'c' || n, 'user' || n || '@example.com', '5' || n,
+    nullif(n % 400 > 0, n % 800 = 0 AND n < 900),
     jsonb_build_object('ref', 'r' || n), 'note ' || n FROM generate_series(1, 6000) n;
 UPDATE orders SET paid = true WHERE id % 400 > 0;
 CREATE INDEX ON orders (customer);
@@ -25,8 +26,10 @@ CREATE INDEX ON orders (paid);
 CREATE INDEX ON orders (upper(email));
 CREATE INDEX ON orders ((data ->> 'ref'));
 CREATE TABLE item (kind int, number int, state text, rank int, at timestamp, PRIMARY KEY (kind, number));
-INSERT INTO item SELECT n % 3, n, CASE WHEN n % 200 = 0 THEN 'new' WHEN n % 200 = 1 THEN 'retry' ELSE 'old' END, n % 1000,
-    timestamp '2024-03-09 20:00' + n % 1500 * interval '30 s' + n / 1500 * interval '238 days' FROM generate_series(0, 2999) n;
+INSERT INTO item SELECT n % 3, n, CASE WHEN n % 200 = 0 THEN 'new' WHEN n % 200 = 1 THEN 'retry'
+    ELSE 'old' END, n % 1000,
+    timestamp '2024-03-09 20:00' + n % 1500 * interval '30 s' + n / 1500 * interval '238 days'
+    FROM generate_series(0, 2999) n;
 CREATE INDEX ON item (rank) WHERE state IN ('new', 'retry');
 CREATE INDEX ON item (at);
 
@@ -47,7 +50,8 @@ CREATE INDEX ON item (at);
 /* 6000 */ SELECT note FROM orders WHERE email LIKE <<'user123%'|'%r123%'|'_ser12@%'>>;
 /* 12 */ SELECT note FROM orders WHERE (<<7|NULL>>::int IS NULL OR customer = <<7|NULL>>)
     AND (<<NULL|'55'>> IS NULL OR phone = <<NULL|'55'>>);
-/* 12 */ SELECT note FROM orders WHERE customer = coalesce(<<7|NULL>>, customer) AND phone = coalesce(<<NULL|'55'>>, phone);
+/* 12 */ SELECT note FROM orders WHERE customer = coalesce(<<7|NULL>>, customer)
+    AND phone = coalesce(<<NULL|'55'>>, phone);
 /* 15 */ SELECT note FROM orders WHERE CASE WHEN <<true|false>> THEN customer = 7 ELSE status = 'open' END;
 /* 12 */ SELECT note FROM orders WHERE <<0|2>> <> 0 AND customer = 10 / <<0|2>>;
 /* 0 */ SELECT count(*) FROM orders WHERE note > 'a' AND <<1>> = <<0>>;
@@ -77,16 +81,21 @@ CREATE INDEX ON item (at);
 /* 20 */ SELECT note FROM orders ORDER BY total DESC NULLS LAST, id LIMIT 20;
 /* 5 */ SELECT note FROM orders WHERE customer = <<7>> ORDER BY id DESC LIMIT 5;
 /* 5 */ SELECT note FROM orders WHERE paid AND id > <<3000>> ORDER BY id LIMIT 5 FOR UPDATE SKIP LOCKED;
-/* 10 */ SELECT note FROM orders WHERE status IN (<<'open'>>, <<'void'|'open'>>) ORDER BY created DESC, id DESC LIMIT 10;
+/* 10 */ SELECT note FROM orders WHERE status IN (<<'open'>>, <<'void'|'open'>>)
+    ORDER BY created DESC, id DESC LIMIT 10;
 /* 10 */ SELECT note FROM orders WHERE status IN ('void', 'done') ORDER BY status DESC, created DESC, id DESC LIMIT 10;
 /* 10 */ SELECT state FROM item WHERE kind = ANY (<<'{0,2}'>>) AND number > 100 ORDER BY number LIMIT 10;
-/* 32 */ SELECT note FROM orders WHERE (created, id) < (<<'2024-01-03'>>, <<2880>>) ORDER BY created DESC, id DESC LIMIT 10;
+/* 32 */ SELECT note FROM orders WHERE (created, id) < (<<'2024-01-03'>>, <<2880>>)
+    ORDER BY created DESC, id DESC LIMIT 10;
 /* 32 */ SELECT note FROM orders WHERE (paid, id) > (<<true>>, <<5000>>) ORDER BY paid, id LIMIT 10;
-/* 32 */ SELECT note FROM orders WHERE paid > <<true>> OR (paid = <<true>> AND id > <<5000>>) ORDER BY paid, id LIMIT 10;
+/* 32 */ SELECT note FROM orders WHERE paid > <<true>> OR (paid = <<true>> AND id > <<5000>>)
+    ORDER BY paid, id LIMIT 10;
 /* 32 */ SELECT note FROM orders WHERE status > <<'done'>> OR status = <<'done'>>
-    AND (created > <<'2024-01-04'>> OR created = <<'2024-01-04'>> AND id > <<4319>>) ORDER BY status, created, id LIMIT 10;
+    AND (created > <<'2024-01-04'>> OR created = <<'2024-01-04'>> AND id > <<4319>>)
+    ORDER BY status, created, id LIMIT 10;
 /* 32 */ SELECT note FROM orders WHERE status = 'done' AND created >= '2024-01-01' AND created < '2025-01-01'
-    AND (created < <<'2024-01-02'>> OR created = <<'2024-01-02'>> AND id < <<1440>>) ORDER BY created DESC, id DESC LIMIT 10;
+    AND (created < <<'2024-01-02'>> OR created = <<'2024-01-02'>> AND id < <<1440>>)
+    ORDER BY created DESC, id DESC LIMIT 10;
 /* 32 */ SELECT note FROM orders WHERE created < <<'2024-01-02'>> OR created = <<'2024-01-02'>> AND id > <<1439>>
     ORDER BY created DESC, id LIMIT 10;
 /* 32 */ SELECT DISTINCT due FROM orders ORDER BY due DESC LIMIT 5;
@@ -96,7 +105,8 @@ CREATE INDEX ON item (at);
 /* 200 */ SELECT customer, status, sum(total) FROM orders GROUP BY 1, 2 HAVING count(*) > 1 ORDER BY 1 DESC, 2 LIMIT 5;
 /* 32 */ SELECT DISTINCT ON (due) note FROM orders ORDER BY due, note DESC LIMIT 5;
 /* 64 */ SELECT id FROM orders UNION ALL SELECT number::bigint FROM item WHERE kind = 1 ORDER BY 1 DESC LIMIT 10;
-/* 64 */ SELECT * FROM (SELECT 'o' AS k, created FROM orders UNION ALL SELECT 'i', at FROM item) u ORDER BY 2, 1 LIMIT 10;
+/* 64 */ SELECT * FROM (SELECT 'o' AS k, created FROM orders UNION ALL SELECT 'i', at FROM item) u
+    ORDER BY 2, 1 LIMIT 10;
 /* 4 */ SELECT DISTINCT status FROM orders;
 /* 4 */ SELECT status, max(created) FROM orders GROUP BY status ORDER BY 1;
 /* 3 */ SELECT kind, min(number) FROM item WHERE kind >= <<1>> GROUP BY kind;
@@ -107,7 +117,8 @@ CREATE INDEX ON item (at);
 /* 32 */ SELECT * FROM (SELECT DISTINCT ON (due) due, id FROM orders ORDER BY due, id) s ORDER BY due LIMIT 3;
 /* 64 */ SELECT id, rank() OVER w, lead(note) OVER w, sum(total) OVER w FROM orders WINDOW w AS (ORDER BY id DESC)
     ORDER BY id DESC LIMIT <<20>>;
-/* 160 */ SELECT id, dense_rank() OVER w, count(*) OVER w FROM orders WINDOW w AS (ORDER BY due) ORDER BY due, id LIMIT 9;
+/* 160 */ SELECT id, dense_rank() OVER w, count(*) OVER w FROM orders WINDOW w AS (ORDER BY due)
+    ORDER BY due, id LIMIT 9;
 /* 200 */ SELECT id, n FROM (SELECT id, customer, count(*) OVER w AS n, row_number() OVER w AS place FROM orders
     WINDOW w AS (PARTITION BY customer ORDER BY total, id ROWS BETWEEN 1 PRECEDING AND 2 FOLLOWING)) s
     WHERE place <= 2 ORDER BY customer DESC, id LIMIT 6;
@@ -131,12 +142,16 @@ CREATE INDEX ON item (at);
 /* 25 */ SELECT note FROM orders WHERE id = 600 OR 10 / (id - 600) = 0 AND customer = 0;
 /* 20 */ SELECT note FROM orders WHERE shipped IS NULL OR shipped > <<'2024-03-12 03:55Z'>>;
 /* 80 */ SELECT note FROM orders WHERE status = <<'open'>> OR customer = <<7>> ORDER BY created DESC, id DESC LIMIT 5;
-/* 15 */ SELECT note FROM orders o WHERE id = <<607>> OR customer IN (SELECT rank FROM item WHERE kind = 1 AND number = <<7>>);
-/* 15 */ SELECT note FROM orders WHERE email LIKE <<'user123%'>> OR id IN (SELECT rank FROM item WHERE kind = 1 AND number = 7);
-/* 15 */ DELETE FROM orders WHERE id IN (SELECT number FROM item WHERE kind = 1 AND number < <<9>>) OR phone = <<'54'|'55'>>;
+/* 15 */ SELECT note FROM orders o WHERE id = <<607>> OR customer IN (SELECT rank FROM item WHERE kind = 1
+    AND number = <<7>>);
+/* 15 */ SELECT note FROM orders WHERE email LIKE <<'user123%'>> OR id IN (SELECT rank FROM item WHERE kind = 1
+    AND number = 7);
+/* 15 */ DELETE FROM orders WHERE id IN (SELECT number FROM item WHERE kind = 1 AND number < <<9>>)
+    OR phone = <<'54'|'55'>>;
 /* 25 */ SELECT note FROM orders o WHERE customer = <<7>>
     OR EXISTS (SELECT FROM item WHERE number = o.id AND kind = 1 AND number < 20) FOR UPDATE;
-/* 12 */ SELECT note FROM orders o WHERE <<'x'>> IS NULL OR id IN (SELECT number FROM item WHERE kind = 1 AND number < 9);
+/* 12 */ SELECT note FROM orders o WHERE <<'x'>> IS NULL OR id IN (SELECT number FROM item WHERE kind = 1
+    AND number < 9);
 /* 12010 */ SELECT (SELECT count(*) FROM orders WHERE i.rank <> 0 AND id = 10 / i.rank OR phone = '57') FROM item i
     WHERE kind = 0 AND number < 4;
 /* 2 */ SELECT rank FROM item WHERE kind = <<1>> AND number = <<4>> OR kind = <<2>> AND number = <<5>>;

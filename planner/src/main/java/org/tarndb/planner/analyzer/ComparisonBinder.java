@@ -195,7 +195,10 @@ final class ComparisonBinder {
         return reuse(values.get(0), operand -> new InSet(operand, values.subList(1, values.size())));
     }
 
-    /** Binds {@code (a, b) IN ((1, 2), (3, 4))}, adding the implied {@code a IN (1, 3)} to a long list, which is faster to test. */
+    /**
+     * Binds {@code (a, b) IN ((1, 2), (3, 4))}, adding the implied {@code a IN (1, 3)} to a long list, which is faster
+     * to test.
+     */
     private Expr rowIn(InList node) {
         List<Expr> operand = fields(node.operand());
         BindContext.checkLimit(

@@ -29,8 +29,8 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The planner for aggregation. It uses hash aggregation, which streams if a limit needs only the first groups of a sorted
- * input. There are shortcuts for {@code count(*)} of a whole table and for MIN and MAX of indexed columns.
+ * The planner for aggregation. It uses hash aggregation, which streams if a limit needs only the first groups of a
+ * sorted input. There are shortcuts for {@code count(*)} of a whole table and for MIN and MAX of indexed columns.
  */
 final class AggregatePlanner {
     /** The number of input orders that are tried for a limit. */

@@ -71,8 +71,8 @@ final class ScanPlanner {
     private static final int MAX_BRANCHES = 16;
 
     /**
-     * The extra rows that a filter is assumed to reject for each row of a limit. Matches are often at the far end, as in
-     * a queue, so an index that needs no filter is safer.
+     * The extra rows that a filter is assumed to reject for each row of a limit. Matches are often at the far end, as
+     * in a queue, so an index that needs no filter is safer.
      */
     private static final double FILTER_RISK = 20;
 

@@ -27,8 +27,9 @@ import org.tarndb.storage.type.SqlType;
 /**
  * Plans that are shared by statements that differ only in their literals. Thread-safe.
  *
- * <p>The first statements of a {@link StatementShape} get custom plans for their own literals. If the generic plan, which
- * takes the literals as parameters, has the same operators as those plans, later statements skip parsing and planning.
+ * <p>The first statements of a {@link StatementShape} get custom plans for their own literals. If the generic plan,
+ * which takes the literals as parameters, has the same operators as those plans, later statements skip parsing and
+ * planning.
  */
 final class GenericPlans {
     private static final int CAPACITY = 512;

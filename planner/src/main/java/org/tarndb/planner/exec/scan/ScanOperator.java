@@ -15,9 +15,13 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.view.RowCursor;
 
-/** The operator for table and index scans. It reads key ranges in blocks and tests one condition at a time, so each column is decoded only for the rows that have passed so far.
+/**
+ * The operator for table and index scans. It reads key ranges in blocks and tests one condition at a time, so each
+ * column is decoded only for the rows that have passed so far.
  *
- * <p>Blocks start small and grow, so a query with a small LIMIT reads little. When reads are tracked for SERIALIZABLE, the first block is no larger than the limit, because reading ahead would cause false conflicts. */
+ * <p>Blocks start small and grow, so a query with a small LIMIT reads little. When reads are tracked for SERIALIZABLE,
+ * the first block is no larger than the limit, because reading ahead would cause false conflicts.
+ */
 final class ScanOperator implements Operator {
     private static final int FIRST_BLOCK = 32;
     private static final int GROWTH = 4;

@@ -9,8 +9,9 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * An operator that runs a blocking operator on successive chunks of a sorted input, so that its first rows are available
- * early. Rows with equal keys are in the same chunk. A chunk is either a part of one batch, or has only one key.
+ * An operator that runs a blocking operator on successive chunks of a sorted input, so that its first rows are
+ * available early. Rows with equal keys are in the same chunk. A chunk is either a part of one batch, or has only one
+ * key.
  */
 public final class SortedChunks implements Operator {
     private final Operator input;

@@ -15,7 +15,10 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** The sorted rows of the current window partition, numbered from 0. Rows with equal sort keys form a peer group. A large partition is read from disk. */
+/**
+ * The sorted rows of the current window partition, numbered from 0. Rows with equal sort keys form a peer group. A
+ * large partition is read from disk.
+ */
 final class WindowPartition implements AutoCloseable {
     private static final int READERS_PER_CALL = 4;
 

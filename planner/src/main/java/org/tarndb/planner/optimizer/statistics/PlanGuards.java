@@ -36,8 +36,8 @@ import org.tarndb.txn.view.ReadView;
 /**
  * The optimizer's only access to the values of one execution, such as its parameters and the current time. Each
  * observation is recorded as a {@link Guard}, which later executions repeat to find out whether the plan suits them.
- * This follows Graefe and Ward, "Dynamic Query Evaluation Plans", SIGMOD 1989, but alternatives are planned only when an
- * execution needs them. Not thread-safe.
+ * This follows Graefe and Ward, "Dynamic Query Evaluation Plans", SIGMOD 1989, but alternatives are planned only when
+ * an execution needs them. Not thread-safe.
  */
 public final class PlanGuards {
     /** The factor by which a count may differ from the one that the plan was chosen for. */
