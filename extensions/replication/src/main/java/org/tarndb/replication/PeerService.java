@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.error.Cancellation;
@@ -25,7 +27,7 @@ final class PeerService implements AutoCloseable {
         NEXT_CHUNK
     }
 
-    private record Transfer(StateTransfer chunks, long usedNanos) {}
+    private record Transfer(StateTransfer chunks, Lock lock, long usedNanos) {}
 
     private final RaftNode node;
     private final Replica replica;
@@ -63,7 +65,8 @@ final class PeerService implements AutoCloseable {
 
     private List<Member> beginTransfer(String receiver, long requiredIndex) throws IOException {
         node.awaitCopyable(requiredIndex, WAIT_NANOS);
-        Transfer previous = transfers.put(receiver, new Transfer(replica.export(), System.nanoTime()));
+        Transfer previous =
+                transfers.put(receiver, new Transfer(replica.export(), new ReentrantLock(), System.nanoTime()));
         if (previous != null) {
             previous.chunks.close();
         }
@@ -71,13 +74,16 @@ final class PeerService implements AutoCloseable {
     }
 
     private byte[] nextChunk(String receiver) throws IOException {
-        Transfer transfer =
-                transfers.computeIfPresent(receiver, (name, old) -> new Transfer(old.chunks, System.nanoTime()));
+        Transfer transfer = transfers.computeIfPresent(
+                receiver, (name, old) -> new Transfer(old.chunks, old.lock, System.nanoTime()));
         if (transfer == null) {
             throw new IOException("transfer has expired");
         }
-        synchronized (transfer.chunks) {
+        transfer.lock.lock();
+        try {
             return transfer.chunks.next();
+        } finally {
+            transfer.lock.unlock();
         }
     }
 
