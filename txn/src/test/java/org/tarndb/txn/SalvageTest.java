@@ -110,11 +110,11 @@ class SalvageTest {
 
     @Test
     void rowsOutsideReportedRangesAreRight() {
-        int refused = 0;
         for (int first = 0; first < IMAGES; first += IMAGES_PER_DATABASE) {
             try (BackupFixture source = create(first / IMAGES_PER_DATABASE)) {
                 for (int seed = first; seed < first + IMAGES_PER_DATABASE; seed++) {
                     SimulatedFileSystem image = source.files.kill();
+                    Map<Path, ByteBuffer> intact = contents(image);
                     Random random = new Random(seed * 7919L);
                     for (int i = random.nextInt(3); i >= 0; i--) {
                         damage(image, random);
@@ -128,13 +128,16 @@ class SalvageTest {
                                 "seed " + seed);
                     } catch (TarnException e) {
                         assertTrue(e.toString().contains("neither a manifest nor"), "seed " + seed + ": " + e);
-                        refused++;
+                        assertTrue(
+                                intact.keySet().stream()
+                                        .anyMatch(file -> file.toString().endsWith("manifest")
+                                                && !intact.get(file).equals(before.get(file))),
+                                "seed " + seed + " was rejected with an intact manifest");
                     }
                     assertEquals(before, contents(image), "the source was modified");
                 }
             }
         }
-        assertTrue(refused <= IMAGES / 10, refused + " images were refused");
     }
 
     @Test
