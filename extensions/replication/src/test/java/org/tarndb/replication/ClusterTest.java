@@ -104,6 +104,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void convertedDatabaseSurvivesRollingRestart() throws Exception {
         once(
                 cluster.url("a"),

@@ -480,6 +480,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyMemberReportsDamageAndKeepsItsFiles() throws Exception {
         cluster.startAll("a", "");
         UUID id = clusterId("a");

@@ -12,6 +12,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.tarndb.jdbc.TarnDataSource;
 
 /** Runs Quartz's clustered JDBC job store on its unchanged PostgreSQL schema. */
+@Tag("slow")
 class QuartzTest {
     private static final int FIRINGS = 10;
     private static final CountDownLatch FIRED = new CountDownLatch(FIRINGS);

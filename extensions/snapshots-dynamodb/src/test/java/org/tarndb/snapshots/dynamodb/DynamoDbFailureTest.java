@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 
 /** Tests retries and error reporting for lost responses, server errors, throttling and conflicts. */
+@Tag("slow")
 class DynamoDbFailureTest {
     private static final String WRITE = "TransactWriteItems";
     private static final int ALWAYS = 1000;

@@ -10,9 +10,11 @@ import java.sql.Statement;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies the exact S3 requests of each statement, because every request costs money and a round trip. */
+@Tag("slow")
 class RequestCountsTest {
     private static final Pattern OBJECT = Pattern.compile("/metadata/(.*)|/(data)/.*");
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 
 /** Tests that every statement and the catalog complete an interrupted publication, including its version hint. */
+@Tag("slow")
 class InterruptedPublicationTest {
     @TempDir
     Path directory;

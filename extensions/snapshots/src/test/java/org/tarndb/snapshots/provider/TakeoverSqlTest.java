@@ -29,6 +29,7 @@ import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 
 /** Tests {@code PUBLISH TABLE ... WITH (takeover = true)}. */
+@Tag("slow")
 class TakeoverSqlTest {
     private static final String TAKEOVER = " WITH (takeover = true)";
 
@@ -262,7 +263,6 @@ class TakeoverSqlTest {
     /** Crashes after each write. Either the old owner is unaffected, or the new one continues without the option. */
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "faulty"})
-    @Tag("slow")
     void survivesCrashAtEveryStep(String store) throws Exception {
         next.run(publish); // caches the probe of the object store
         use("trace", store);

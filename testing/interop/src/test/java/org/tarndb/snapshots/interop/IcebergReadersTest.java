@@ -25,6 +25,7 @@ import org.apache.iceberg.hadoop.HadoopFileIO;
 import org.apache.iceberg.hadoop.HadoopTables;
 import org.apache.iceberg.io.CloseableIterable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -35,6 +36,7 @@ import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 
 /** Reads published tables by path with the Iceberg Java library. */
+@Tag("slow")
 class IcebergReadersTest {
     @TempDir
     Path directory;
