@@ -142,23 +142,13 @@ class RemoteShellTest {
 
     @Test
     @Tag("slow")
-    void stopsCleanlyOnSigterm() throws Exception {
-        stopWithOpenTransactions(20);
-    }
-
-    @Test
-    @Tag("slow")
-    void holds500Connections() throws Exception {
-        stopWithOpenTransactions(500);
-    }
-
-    private static void stopWithOpenTransactions(int count) throws Exception {
+    void stopsCleanlyOnSigtermWith500OpenTransactions() throws Exception {
         ShellDriver driver = new RemoteDriver.Factory().forAddress(address);
         List<Connection> connections = new ArrayList<>();
         try (Connection first = driver.connect();
                 Statement statement = first.createStatement()) {
             statement.execute("CREATE TABLE kept (n int PRIMARY KEY); INSERT INTO kept VALUES (-1)");
-            for (int i = 0; i < count; i++) {
+            for (int i = 0; i < 500; i++) {
                 connections.add(driver.connect());
                 connections.get(i).createStatement().execute("BEGIN; INSERT INTO kept VALUES (" + i + ")");
             }
