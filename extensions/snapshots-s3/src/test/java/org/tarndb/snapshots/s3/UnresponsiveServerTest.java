@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,7 +129,6 @@ class UnresponsiveServerTest {
      */
     @ParameterizedTest
     @EnumSource(names = {"OBJECT_STORE", "H2"})
-    @Tag("slow")
     void canceledPublishIsAtomicAtEveryRequest(ManifestDatabase manifests) throws Exception {
         List<String> requests = publishRequests(manifests);
         List<Interleavings.Action> runs = new ArrayList<>();
