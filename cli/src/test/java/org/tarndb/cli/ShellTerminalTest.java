@@ -51,6 +51,10 @@ class ShellTerminalTest {
             shell.expect("tarn->");
             shell.type(CTRL_C);
             shell.awaitPrompt();
+            // The interrupt arrives asynchronously, so skip any further prompt that it causes.
+            shell.type("SELECT 'ready' || 1;\r");
+            shell.expect("ready1");
+            shell.awaitPrompt();
 
             assertEquals("COPY 1\n", shell.run("\033[200~COPY lakes FROM stdin;\r8\tit's\r\\.\033[201~"));
             shell.run("COPY lakes FROM stdin;");
