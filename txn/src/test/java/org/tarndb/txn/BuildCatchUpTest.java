@@ -1,6 +1,7 @@
 package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.txn.job.ManualBuild.Outcome.DUPLICATE;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.commit.WriteDelay;
@@ -225,6 +227,27 @@ class BuildCatchUpTest {
             delay.lifted().set();
             db.scheduler.runUntilIdle();
             commits.get(0).result();
+        }
+    }
+
+    @Test
+    void closingEndsWriteDelay() {
+        try (TestDatabase db = new TestDatabase(1, JobOptions.DEFAULT)) {
+            db.journal.setAutomatic(true);
+            db.pipeline()
+                    .writeDelays()
+                    .add(new WriteDelay(db.table().id(), 1000 * WriteDelay.POLL_NANOS, new Signal()));
+            Call<?> commit = db.scheduler.actor("writer").call(() -> {
+                Transaction transaction = db.begin();
+                db.insert(transaction, 1L, 1L);
+                transaction.commit();
+            });
+            assertTrue(commit.isBlocked());
+            db.scheduler.actor("closer").call(db.database::close);
+            db.scheduler.advance(WriteDelay.POLL_NANOS);
+            db.scheduler.runUntilIdle();
+            assertFalse(commit.isBlocked());
+            commit.failure(TarnException.class);
         }
     }
 }
