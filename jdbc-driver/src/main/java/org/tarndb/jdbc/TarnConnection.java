@@ -68,8 +68,7 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, Tran
     @GuardedBy("optionsLock")
     private final Properties clientInfo = new Properties();
 
-    @GuardedBy("optionsLock")
-    private @Nullable SQLWarning warnings;
+    private final Warnings warnings = new Warnings();
 
     private volatile int networkTimeoutMillis;
     private volatile int defaultHoldability = ResultSet.HOLD_CURSORS_OVER_COMMIT;
@@ -81,7 +80,7 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, Tran
         this.settings = settings;
 
         this.session = session;
-        session.startupWarnings().forEach(message -> warn(message, GENERAL_WARNING));
+        session.startupWarnings().forEach(message -> warnings.add(message, GENERAL_WARNING));
     }
 
     // Session access for statements and result sets
@@ -276,7 +275,10 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, Tran
     @Override
     public void commit() throws SQLException {
         requireTransaction("commit");
-        runLocked(session::commit);
+        runLocked(() -> {
+            session.setNoticeListener(warnings); // Deferred triggers can send notices.
+            session.commit();
+        });
     }
 
     @Override
@@ -472,10 +474,10 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, Tran
     private boolean isScrollable(int type, int concurrency) throws SQLException {
         if (concurrency != ResultSet.CONCUR_READ_ONLY) {
             requireValidOption(concurrency == ResultSet.CONCUR_UPDATABLE, "result set concurrency", concurrency);
-            warn("CONCUR_UPDATABLE is not supported; using CONCUR_READ_ONLY", OPTION_CHANGED);
+            warnings.add("CONCUR_UPDATABLE is not supported; using CONCUR_READ_ONLY", OPTION_CHANGED);
         }
         if (type == ResultSet.TYPE_SCROLL_SENSITIVE) {
-            warn("TYPE_SCROLL_SENSITIVE is not supported; using TYPE_SCROLL_INSENSITIVE", OPTION_CHANGED);
+            warnings.add("TYPE_SCROLL_SENSITIVE is not supported; using TYPE_SCROLL_INSENSITIVE", OPTION_CHANGED);
             return true;
         }
         requireValidOption(
@@ -501,31 +503,16 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, Tran
 
     // Warnings
 
-    private void warn(String message, String sqlState) {
-        SQLWarning warning = new SQLWarning(message, sqlState);
-        synchronized (optionsLock) {
-            if (warnings == null) {
-                warnings = warning;
-            } else {
-                warnings.setNextWarning(warning);
-            }
-        }
-    }
-
     @Override
     public @Nullable SQLWarning getWarnings() throws SQLException {
         requireOpen();
-        synchronized (optionsLock) {
-            return warnings;
-        }
+        return warnings.first();
     }
 
     @Override
     public void clearWarnings() throws SQLException {
         requireOpen();
-        synchronized (optionsLock) {
-            warnings = null;
-        }
+        warnings.clear();
     }
 
     // Settings that do not affect the session

@@ -15,7 +15,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.jdbc.metadata.MetadataColumns;
@@ -39,7 +38,6 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     private static final long NO_UPDATE_COUNT = -1;
     private static final Parameters NO_PARAMETERS = new Parameters(0);
     private static final JobListener IGNORE_PROGRESS = progress -> {};
-    private static final Consumer<String> IGNORE_WARNINGS = message -> {};
 
     private final List<String> batch = new ArrayList<>();
 
@@ -72,7 +70,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     private boolean escapeProcessing = true;
     private boolean poolable = this instanceof PreparedStatement;
 
-    private volatile @Nullable SQLWarning warnings;
+    private final Warnings warnings = new Warnings();
     private volatile @Nullable JobListener jobListener;
 
     TarnStatement(TarnConnection connection, boolean scrollable, int holdability) {
@@ -128,11 +126,9 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
             moreResults.forEachRemaining(Result::discard);
             moreResults = Collections.emptyIterator();
             Cancellation current = cancellation;
-            if (warnings != null) { // Avoids a volatile write in the common case.
-                warnings = null;
-            }
+            warnings.clear();
             connection.session().setJobListener(this::onJobProgress);
-            connection.session().setWarningListener(this::addWarning);
+            connection.session().setNoticeListener(warnings); // It stays set while the rows are fetched.
             connection.session().setMaxRows(maxRows);
             PreparedSql statement =
                     prepared instanceof KeyColumns.Returning returning ? returning.statement() : prepared;
@@ -153,7 +149,6 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
         } finally {
             // An idle session must not keep this statement and its rows reachable.
             connection.session().setJobListener(IGNORE_PROGRESS);
-            connection.session().setWarningListener(IGNORE_WARNINGS);
             connection.session().setMaxRows(0);
             connection.finishAndUnlockSession();
         }
@@ -662,13 +657,13 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     @Override
     public final @Nullable SQLWarning getWarnings() throws SQLException {
         requireOpen();
-        return warnings;
+        return warnings.first();
     }
 
     @Override
     public final void clearWarnings() throws SQLException {
         requireOpen();
-        warnings = null;
+        warnings.clear();
     }
 
     @Override
@@ -685,16 +680,6 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     @Override
     public void setCopyOutput(@Nullable Writer output) throws SQLException {
         connection.setCopyOutput(output);
-    }
-
-    private void addWarning(String message) {
-        SQLWarning warning = new SQLWarning(message, TarnConnection.GENERAL_WARNING);
-        SQLWarning first = warnings;
-        if (first == null) {
-            warnings = warning;
-        } else {
-            first.setNextWarning(warning);
-        }
     }
 
     private void onJobProgress(JobProgress progress) {

@@ -118,6 +118,11 @@ final class Client implements AutoCloseable {
         boolean hasRows;
         try (Progress bar = output.progress(entry.verb().equals("PUBLISH") ? this::publishStatus : job)) {
             hasRows = statement.execute(entry.text());
+        } catch (SQLException e) {
+            if (!statement.isClosed()) {
+                printWarnings(statement.getWarnings());
+            }
+            throw e;
         }
         if (!isOpen()) {
             output.status(entry.tag(0));

@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.tarndb.planner.api.JobProgress;
+import org.tarndb.planner.api.Notice;
+import org.tarndb.planner.api.Notice.Severity;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Session;
 import org.tarndb.server.protocol.MessageWriter;
@@ -32,16 +34,6 @@ final class Notices {
             "TimeZone");
     private static final long PROGRESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** The levels of {@code client_min_messages}, in ascending order. */
-    private enum Severity {
-        DEBUG,
-        LOG,
-        INFO,
-        NOTICE,
-        WARNING,
-        ERROR
-    }
-
     private final Session session;
     private final MessageWriter out;
     private final LongSupplier clock;
@@ -54,8 +46,7 @@ final class Notices {
         this.session = remote.session();
         this.out = transport.out();
         this.clock = clock;
-        session.setWarningListener(message -> send(Severity.WARNING, message));
-        remote.setNoticeListener(message -> send(Severity.NOTICE, message));
+        session.setNoticeListener(this::send);
         session.setJobListener(this::reportProgress);
     }
 
@@ -82,19 +73,18 @@ final class Notices {
             lastProgressNanos = nowNanos;
         }
         building = true;
-        send(
-                due ? Severity.NOTICE : Severity.DEBUG,
-                progress.activity() + ": " + progress.rowsDone() + " of " + progress.rowsTotal() + " rows, "
-                        + progress.rowsPerSecond() + " rows/s");
+        Severity severity = due ? Severity.NOTICE : Severity.DEBUG;
+        if (severity.isSent(Objects.requireNonNull(session.setting("client_min_messages")))) {
+            send(new Notice(
+                    severity,
+                    progress.activity() + ": " + progress.rowsDone() + " of " + progress.rowsTotal() + " rows, "
+                            + progress.rowsPerSecond() + " rows/s"));
+        }
     }
 
-    private void send(Severity severity, String message) {
-        String minimum = Objects.requireNonNull(session.setting("client_min_messages"));
-        if (severity.compareTo(Severity.valueOf(minimum.replaceAll("\\d", "").toUpperCase(Locale.ROOT))) < 0) {
-            return;
-        }
+    private void send(Notice notice) {
         try {
-            out.notice(severity.name(), severity == Severity.WARNING ? "01000" : "00000", message);
+            out.notice(notice);
             out.flush();
         } catch (IOException e) {
             session.stop();

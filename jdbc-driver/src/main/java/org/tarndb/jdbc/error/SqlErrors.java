@@ -79,18 +79,17 @@ public final class SqlErrors {
     private static SQLException create(TarnException cause) {
         ErrorCode code = cause.code();
         String message = cause.getMessage();
-        String state = code.sqlState();
+        String state = cause.sqlState();
         int number = code.number();
         return switch (code) {
             case QUERY_TIMEOUT -> new SQLTimeoutException(message, state, number, cause);
             case FEATURE_NOT_SUPPORTED -> new SQLFeatureNotSupportedException(message, state, number, cause);
             case CANNOT_CONNECT, DATABASE_IN_USE -> new SQLTransientConnectionException(message, state, number, cause);
-            default -> fromSqlStateClass(code, message, cause);
+            default -> fromSqlStateClass(code, state, message, cause);
         };
     }
 
-    private static SQLException fromSqlStateClass(ErrorCode code, String message, @Nullable Throwable cause) {
-        String state = code.sqlState();
+    private static SQLException fromSqlStateClass(ErrorCode code, String state, String message, Throwable cause) {
         int number = code.number();
         return switch (state.substring(0, 2)) {
             case "07", "3F", "42" -> new SQLSyntaxErrorException(message, state, number, cause);

@@ -17,6 +17,7 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -51,6 +52,7 @@ public final class BindContext {
     private NameResolver names;
     private References references = new References();
     private @Nullable EvaluationContext statement;
+    private @Nullable VariableBinder variables;
     private int depth;
     private int sideEffects;
     private boolean locksRows;
@@ -141,11 +143,39 @@ public final class BindContext {
                 new SearchPath(List.of(Catalog.DEFAULT_SCHEMA), names.path().temporarySchema()));
         references = new References();
         try {
-            return analysis.get();
+            return withVariables(null, analysis);
         } finally {
             names = outerNames;
             references = outerReferences;
         }
+    }
+
+    /** Sets the variables of the routine that contains the statement, or null if there is none. */
+    public void setVariables(@Nullable Variables visible) {
+        variables = visible == null ? null : new VariableBinder(visible, this);
+    }
+
+    /** Analyzes SQL that sees other variables than the statement, or none. */
+    public <T> T withVariables(@Nullable Variables visible, Supplier<T> analysis) {
+        VariableBinder outer = variables;
+        setVariables(visible);
+        try {
+            return analysis.get();
+        } finally {
+            variables = outer;
+        }
+    }
+
+    @Nullable
+    VariableBinder variables() {
+        return variables;
+    }
+
+    /** Returns the transition table that a name denotes, or null. */
+    public Variables.@Nullable Table transitionTable(QualifiedName name) {
+        return variables == null || !name.isSimple()
+                ? null
+                : variables.variables().tables().get(name.last().text());
     }
 
     /** Sets the execution that causes the statement to be planned. */
@@ -182,6 +212,9 @@ public final class BindContext {
     }
 
     Expr parameter(Parameter node) {
+        if (variables != null) {
+            return variables.parameter(node);
+        }
         if (!allowsParameters) {
             throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "parameters are not allowed in this expression");
         }

@@ -184,7 +184,9 @@ public final class ExpressionBinder {
 
     /** Returns the FROM item whose columns are the fields of a row value, or null. */
     private @Nullable QualifiedName relationOf(Expression node, Expr row) {
-        QualifiedName name = node instanceof ColumnReference column && scope.column(column.name()) == null
+        QualifiedName name = node instanceof ColumnReference column
+                        && variable(column.name()) == null
+                        && scope.column(column.name()) == null
                 ? column.name()
                 : node instanceof WholeRow all ? all.table() : null;
         // The only column of a table function stands for the whole item.
@@ -208,7 +210,9 @@ public final class ExpressionBinder {
     }
 
     private List<OutputColumn> columnsOf(@Nullable QualifiedName relation, Node node) {
-        List<OutputColumn> columns = scope.columns(relation);
+        OutputColumn variable = rowVariable(relation);
+        List<OutputColumn> columns =
+                variable == null ? scope.columns(relation) : OutputColumn.fieldsOf(variable.expr());
         if (columns == null) {
             throw relation == null
                     ? errorAt(node, ErrorCode.SYNTAX_ERROR, "SELECT * with no tables specified is not valid")
@@ -218,6 +222,10 @@ public final class ExpressionBinder {
     }
 
     OutputColumn column(QualifiedName name) {
+        OutputColumn variable = variable(name);
+        if (variable != null) {
+            return variable;
+        }
         OutputColumn column = scope.column(name);
         if (column != null) {
             context.references().add(column.column());
@@ -232,7 +240,21 @@ public final class ExpressionBinder {
                 : missingTable(qualifier);
     }
 
+    private @Nullable OutputColumn variable(QualifiedName name) {
+        VariableBinder variables = context.variables();
+        return variables == null ? null : variables.column(name, scope);
+    }
+
+    private @Nullable OutputColumn rowVariable(@Nullable QualifiedName name) {
+        VariableBinder variables = context.variables();
+        return variables == null || name == null ? null : variables.row(name, scope);
+    }
+
     Expr wholeRow(QualifiedName relation) {
+        OutputColumn variable = rowVariable(relation);
+        if (variable != null) {
+            return variable.expr();
+        }
         context.references().addWholeRow(columnsOf(relation, relation));
         return Objects.requireNonNull(scope.wholeRow(relation));
     }

@@ -1,7 +1,6 @@
 package org.tarndb.planner.api;
 
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
@@ -30,9 +29,6 @@ public interface RemoteSession extends AutoCloseable {
 
     /** Sets the stream for COPY in binary format, or removes it. */
     void setBinaryCopy(@Nullable BinaryCopyStream stream);
-
-    /** Sets the listener for messages that are less severe than warnings. */
-    void setNoticeListener(Consumer<String> listener);
 
     /** Sets a configuration parameter, and the value that RESET restores. */
     void setDefault(String name, String value);

@@ -60,8 +60,8 @@ public interface Session extends AutoCloseable {
     /** Sets the listener for online index builds that subsequent statements wait for. */
     void setJobListener(JobListener listener);
 
-    /** Sets the listener for warnings from subsequent statements. */
-    void setWarningListener(Consumer<String> listener);
+    /** Sets the listener for the notices and warnings that pass {@code client_min_messages}. */
+    void setNoticeListener(Consumer<Notice> listener);
 
     /** Declares that the caller reads at most this many rows of a result, or all for 0. Later rows have no side effects. */
     void setMaxRows(long maxRows);

@@ -2,7 +2,9 @@ package org.tarndb.planner.function;
 
 import java.util.function.Consumer;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -23,6 +25,23 @@ public interface NestedStatements {
      * for any other statement, and for a query that locks rows.
      */
     Result executeReadOnly(String sql, Parameters parameters);
+
+    /** Plans a statement of a routine. The result belongs to the session, and is planned again when necessary. */
+    PreparedSql prepare(String sql, Variables variables);
+
+    /**
+     * Executes a prepared statement like {@link #execute(String, Parameters)} or {@link #executeReadOnly}.
+     *
+     * @param values the values of the variables, which must not change while the rows are open
+     * @param maxRows the number of rows that the caller reads at most, or 0. Later rows have no side effects.
+     */
+    Result execute(PreparedSql statement, Parameters values, boolean readOnly, long maxRows);
+
+    /** Returns the catalog that the next statement would see. */
+    Catalog catalog();
+
+    /** Returns the current settings, which nested statements may have changed since the caller started. */
+    SessionInfo session();
 
     /**
      * Runs an action in a subtransaction. If it fails, its changes, locks, settings and cursors are undone.

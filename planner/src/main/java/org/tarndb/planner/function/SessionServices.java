@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Notice;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.UserDef;
@@ -55,8 +56,12 @@ public interface SessionServices {
         return List.of();
     }
 
-    /** Sends an informational message to a network client. Embedded connections ignore it. */
-    default void notice(String message) {}
+    /** Sends a message to the client, unless {@code client_min_messages} excludes it. */
+    default void notice(Notice notice) {}
+
+    default void notice(String message) {
+        notice(new Notice(Notice.Severity.NOTICE, message));
+    }
 
     default int processId() {
         throw noSession();
@@ -99,7 +104,9 @@ public interface SessionServices {
     default void onSideEffect() {}
 
     /** Reports a warning to the client. */
-    default void warn(String message) {}
+    default void warn(String message) {
+        notice(new Notice(Notice.Severity.WARNING, message));
+    }
 
     /** Returns the cluster. Throws OBJECT_NOT_IN_STATE if the database is not replicated. */
     default Cluster cluster() {

@@ -11,6 +11,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
@@ -26,15 +27,22 @@ public final class ParsedStatement {
     private final SearchPath path;
     private final ParsedSql syntax;
     private final List<@Nullable SqlType> parameterTypes;
+    private final @Nullable Variables variables;
     private volatile @Nullable PlannedStatement cachedPlan;
     private volatile @Nullable Boolean readsReplicatedData;
 
     /** Creates an entry whose unqualified names resolve in {@code path}. */
     public ParsedStatement(String sql, SearchPath path, ParsedSql syntax) {
-        this(sql, path, syntax, List.of());
+        this(sql, path, syntax, List.of(), null);
     }
 
-    private ParsedStatement(String sql, SearchPath path, ParsedSql syntax, List<@Nullable SqlType> parameterTypes) {
+    private ParsedStatement(
+            String sql,
+            SearchPath path,
+            ParsedSql syntax,
+            List<@Nullable SqlType> parameterTypes,
+            @Nullable Variables variables) {
+        this.variables = variables;
         this.sql = sql;
         this.path = path;
         this.syntax = syntax;
@@ -43,7 +51,16 @@ public final class ParsedStatement {
 
     /** Returns a copy, without a plan, that has explicit parameter types. */
     public ParsedStatement withParameterTypes(List<@Nullable SqlType> types) {
-        return new ParsedStatement(sql, path, syntax, types);
+        return new ParsedStatement(sql, path, syntax, types, variables);
+    }
+
+    /** Returns a copy, without a plan, for a routine that has some variables. */
+    public ParsedStatement withVariables(Variables visible) {
+        return new ParsedStatement(sql, path, syntax, List.of(), visible);
+    }
+
+    public @Nullable Variables variables() {
+        return variables;
     }
 
     /** Returns the explicit parameter types. The planner infers the elements that are null or missing. */
@@ -53,7 +70,7 @@ public final class ParsedStatement {
 
     /** Returns a copy that reports another text to monitoring views. The copy must not be cached. */
     public ParsedStatement withSql(String text) {
-        return new ParsedStatement(text, path, syntax, parameterTypes);
+        return new ParsedStatement(text, path, syntax, parameterTypes, variables);
     }
 
     /** Returns false for a query whose result does not depend on the other nodes of a cluster. */

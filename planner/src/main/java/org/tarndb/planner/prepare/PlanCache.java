@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.type.SqlType;
 
@@ -15,7 +16,11 @@ public final class PlanCache {
     /** At up to 64 bytes per character of SQL, 512 slots take at most 1/16 of the heap. */
     private static final long SLOT_CHARS = Math.max(1, Runtime.getRuntime().maxMemory() / 16 / 512 / 64);
 
-    private record Key(SearchPath path, String sql, List<@Nullable SqlType> parameterTypes) {}
+    private record Key(
+            SearchPath path,
+            String sql,
+            List<@Nullable SqlType> parameterTypes,
+            @Nullable Variables variables) {}
 
     private final Cache<Key, ParsedStatement> statements;
 
@@ -23,7 +28,13 @@ public final class PlanCache {
         // Evict on the calling thread, so that the cache needs no background thread.
         statements = Caffeine.newBuilder()
                 .maximumWeight(capacity)
-                .weigher((Key key, ParsedStatement value) -> slots(key.path, key.sql, key.parameterTypes.size()))
+                .weigher((Key key, ParsedStatement value) -> slots(
+                        key.path,
+                        key.sql,
+                        key.parameterTypes.size()
+                                + (key.variables == null
+                                        ? 0
+                                        : key.variables.names().size())))
                 .executor(Runnable::run)
                 .build();
     }
@@ -34,7 +45,7 @@ public final class PlanCache {
     }
 
     public @Nullable ParsedStatement get(SearchPath path, String sql, List<@Nullable SqlType> parameterTypes) {
-        return statements.getIfPresent(new Key(path, sql, parameterTypes));
+        return statements.getIfPresent(new Key(path, sql, parameterTypes, null));
     }
 
     /** Adds a statement and returns it, or returns the existing entry if another thread added one first. */
@@ -42,7 +53,7 @@ public final class PlanCache {
         if (statement.sql().length() > MAX_SQL_LENGTH) {
             return statement;
         }
-        Key key = new Key(statement.path(), statement.sql(), statement.parameterTypes());
+        Key key = new Key(statement.path(), statement.sql(), statement.parameterTypes(), statement.variables());
         ParsedStatement existing = statements.asMap().putIfAbsent(key, statement);
         return existing == null ? statement : existing;
     }

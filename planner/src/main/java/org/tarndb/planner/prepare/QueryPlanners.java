@@ -17,6 +17,7 @@ import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.system.InformationSchema;
@@ -50,6 +51,7 @@ public final class QueryPlanners {
             SearchPath searchPath,
             ReadView view,
             List<@Nullable SqlType> parameterTypes,
+            @Nullable Variables variables,
             StatementContext execution,
             PrivilegeCollector privileges,
             PlanGuards guards) {
@@ -59,6 +61,7 @@ public final class QueryPlanners {
                 execution.cancellation(),
                 privileges);
         context.setStatement(execution);
+        context.setVariables(variables);
         return new DefaultQueryPlanner(
                 context,
                 () -> new QueryCompilation(

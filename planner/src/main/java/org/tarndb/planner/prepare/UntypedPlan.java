@@ -18,7 +18,8 @@ import org.tarndb.storage.type.SqlType;
 public record UntypedPlan(StatementKind kind, List<SqlType> parameterTypes) implements CommandPlan {
     /** Returns a placeholder if explicit parameter types might resolve a planning error, and otherwise throws the error. */
     public static UntypedPlan orThrow(ParsedStatement parsed, TarnException error) {
-        boolean inferred = parsed.parameterTypes().isEmpty() && ParameterTyping.isTypeError(error);
+        boolean inferred =
+                parsed.parameterTypes().isEmpty() && parsed.variables() == null && ParameterTyping.isTypeError(error);
         int parameters = inferred ? parsed.parameterCount() : 0;
         if (parameters == 0) {
             throw error;

@@ -100,7 +100,9 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Returns whether the current plan can be used for some parameter values. */
     boolean accepts(Parameters values) {
-        return fixedTypes || (isTyped() && ParameterTyping.fits(parameterTypes(), values));
+        return fixedTypes
+                || parsed.variables() != null
+                || (isTyped() && ParameterTyping.fits(parameterTypes(), values));
     }
 
     private PlannedStatement typed() {
@@ -164,7 +166,8 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     void replan(Cancellation cancellation) {
-        ParsedStatement reparsed = session.engine().parse(sql(), session.searchPath(), cancellation);
+        ParsedStatement reparsed =
+                session.engine().parse(sql(), session.searchPath(), parsed.variables(), cancellation);
         DefaultPreparedSql fresh = fixedTypes
                 ? withFixedTypes(
                         session, reparsed, literals == null ? parsed.parameterTypes() : List.of(), cancellation)

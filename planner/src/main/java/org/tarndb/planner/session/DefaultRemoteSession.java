@@ -4,7 +4,6 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -83,11 +82,6 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     @Override
     public void setDefault(String name, String value) {
         session.settings().setDefault(name, value);
-    }
-
-    @Override
-    public void setNoticeListener(Consumer<String> listener) {
-        session.services().setNoticeListener(listener);
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -15,6 +16,7 @@ import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.JobListener;
+import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -64,7 +66,7 @@ public final class DefaultSession implements Session {
     private final Cancellation sessionCancellation = new Cancellation();
 
     private JobListener jobListener = progress -> {};
-    private Consumer<String> warnings = message -> {};
+    private Consumer<Notice> notices = notice -> {};
     /** Whether the application, rather than a statement, made the session read-only. */
     private boolean readOnlyConnection;
 
@@ -173,8 +175,8 @@ public final class DefaultSession implements Session {
     }
 
     @Override
-    public void setWarningListener(Consumer<String> listener) {
-        warnings = listener;
+    public void setNoticeListener(Consumer<Notice> listener) {
+        notices = listener;
     }
 
     @Override
@@ -188,7 +190,13 @@ public final class DefaultSession implements Session {
     }
 
     void warn(String message) {
-        warnings.accept(message);
+        services.warn(message);
+    }
+
+    void notice(Notice notice) {
+        if (notice.severity().isSent(Objects.requireNonNull(settings.get("client_min_messages")))) {
+            notices.accept(notice);
+        }
     }
 
     JobListener jobListener() {

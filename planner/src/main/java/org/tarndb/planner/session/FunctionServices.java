@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
@@ -25,20 +25,15 @@ final class FunctionServices implements SessionServices {
     private @Nullable Random random;
     private boolean seeded;
     private long lastMicros;
-    private Consumer<String> notices = message -> {};
 
     FunctionServices(DefaultSession session) {
         this.session = session;
         this.catalog = new DefaultSessionCatalog(session);
     }
 
-    void setNoticeListener(Consumer<String> listener) {
-        notices = listener;
-    }
-
     @Override
-    public void notice(String message) {
-        notices.accept(message);
+    public void notice(Notice notice) {
+        session.notice(notice);
     }
 
     @Override
@@ -114,11 +109,6 @@ final class FunctionServices implements SessionServices {
     @Override
     public long lockTimeoutNanos() {
         return session.transaction().lockTimeoutNanos();
-    }
-
-    @Override
-    public void warn(String message) {
-        session.warn(message);
     }
 
     @Override

@@ -20,6 +20,7 @@ import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
@@ -217,6 +218,12 @@ public final class SqlEngine implements AutoCloseable {
     ParsedStatement withParameterTypes(ParsedStatement parsed, List<@Nullable SqlType> types) {
         ParsedStatement cached = cache.get(parsed.path(), parsed.sql(), types);
         return cached == null ? cache.add(parsed.withParameterTypes(types)) : cached;
+    }
+
+    /** Returns the cache entry for a statement of a routine. */
+    ParsedStatement parse(String sql, SearchPath path, @Nullable Variables variables, Cancellation cancellation) {
+        ParsedStatement parsed = parse(sql, path, cancellation);
+        return variables == null ? parsed : cache.add(parsed.withVariables(variables));
     }
 
     /** Returns the cached plan if it is valid for this execution, or else plans the statement. */

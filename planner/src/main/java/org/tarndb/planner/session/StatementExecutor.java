@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
@@ -25,7 +27,10 @@ import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.NestedStatements;
+import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
@@ -89,6 +94,9 @@ final class StatementExecutor {
     private @Nullable StatementContext outermost;
     /** The number of running statements that a function or a DO block has started. */
     private int calls;
+
+    /** The row limit of the nested statement that is about to run. */
+    private long nestedMaxRows;
 
     private boolean autoCommitSuspended;
     /** The action that undoes the nested statements of an outermost query or command if it fails. */
@@ -182,7 +190,7 @@ final class StatementExecutor {
     }
 
     private static void requireParameters(DefaultPreparedSql prepared, Parameters parameters) {
-        if (!prepared.planned().plan().needsParameters()) {
+        if (!prepared.planned().plan().needsParameters() || prepared.parsed().variables() != null) {
             return;
         }
         int expected = prepared.parameterTypes().size();
@@ -331,7 +339,8 @@ final class StatementExecutor {
         if (limitRows()) {
             MigrationRules.RowLimit.rejectUncounted(prepared.parsed().statement());
         }
-        long limit = context == outermost && !exports ? maxRows : 0;
+        long limit = exports ? 0 : context == outermost ? maxRows : nestedMaxRows;
+        nestedMaxRows = 0;
         if (plan instanceof QueryPlan) {
             return query(prepared, context, mode, limit);
         }
@@ -611,25 +620,57 @@ final class StatementExecutor {
 
         @Override
         public Result execute(String sql, Parameters parameters) {
-            joinTransaction();
-            return transaction.current().whileUsing(caller::usesTable, () -> call(sql, parameters, Mode.NORMAL));
+            return call(() -> engine.prepare(session, sql, caller.cancellation()), parameters, false, 0);
         }
 
         @Override
         public Result executeReadOnly(String sql, Parameters parameters) {
-            return call(sql, parameters, Mode.READ_ONLY);
+            return call(() -> engine.prepare(session, sql, caller.cancellation()), parameters, true, 0);
         }
 
-        private Result call(String sql, Parameters parameters, Mode mode) {
+        @Override
+        public PreparedSql prepare(String sql, Variables variables) {
+            return preparer.prepare(
+                    engine.parse(sql, session.searchPath(), variables, caller.cancellation()), caller.cancellation());
+        }
+
+        @Override
+        public Result execute(PreparedSql statement, Parameters values, boolean readOnly, long maxRows) {
+            return call(() -> (DefaultPreparedSql) statement, values, readOnly, maxRows);
+        }
+
+        @Override
+        public Catalog catalog() {
+            return transaction.latestCatalog();
+        }
+
+        @Override
+        public SessionInfo session() {
+            return settings.info();
+        }
+
+        private Result call(Supplier<DefaultPreparedSql> statement, Parameters values, boolean readOnly, long limit) {
+            if (readOnly) {
+                return call(statement, values, Mode.READ_ONLY, limit);
+            }
+            joinTransaction();
+            return transaction
+                    .current()
+                    .whileUsing(caller::usesTable, () -> call(statement, values, Mode.NORMAL, limit));
+        }
+
+        private Result call(Supplier<DefaultPreparedSql> statement, Parameters values, Mode mode, long limit) {
             Cancellation cancellation = caller.cancellation();
             cancellation.throwIfCancelled();
             calls++;
             try {
-                DefaultPreparedSql prepared = engine.prepare(session, sql, cancellation);
-                return StatementExecutor.this.execute(prepared, parameters, 0, cancellation, caller, mode);
+                DefaultPreparedSql prepared = statement.get();
+                nestedMaxRows = limit;
+                return StatementExecutor.this.execute(prepared, values, 0, cancellation, caller, mode);
             } catch (StackOverflowError e) {
                 throw StackDepth.exceeded(); // A deep expression can need more than the checked reserve.
             } finally {
+                nestedMaxRows = 0;
                 calls--;
             }
         }

@@ -24,6 +24,7 @@ import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
@@ -51,7 +52,7 @@ record StatementPlanner(
     private QueryPlanner queries() {
         return session.engine()
                 .planners()
-                .create(parsed.path(), view, parsed.parameterTypes(), context, privileges, guards);
+                .create(parsed.path(), view, parsed.parameterTypes(), parsed.variables(), context, privileges, guards);
     }
 
     /** Returns a source of query planners for the catalog that is current when the statement runs. */
@@ -59,7 +60,7 @@ record StatementPlanner(
         QueryPlanners planners = session.engine().planners();
         SearchPath path = parsed.path();
         return (current, running) -> planners.create(
-                path, current, List.of(), running, new PrivilegeCollector(), new PlanGuards(current, running));
+                path, current, List.of(), null, running, new PrivilegeCollector(), new PlanGuards(current, running));
     }
 
     StatementPlan query(Query node) {
@@ -93,11 +94,19 @@ record StatementPlanner(
         QueryPlanners planners = session.engine().planners();
         SearchPath path = parsed.path();
         List<@Nullable SqlType> types = parsed.parameterTypes();
+        Variables variables = parsed.variables();
         return new CreateTableAsPlan(node, source, (scope, running) -> {
             PrivilegeCollector needed = new PrivilegeCollector();
             StatementPlan plan = QueryPlanners.planQuery(
                     node.query(),
-                    planners.create(path, scope.view(), types, running, needed, new PlanGuards(scope.view(), running)));
+                    planners.create(
+                            path,
+                            scope.view(),
+                            types,
+                            variables,
+                            running,
+                            needed,
+                            new PlanGuards(scope.view(), running)));
             needed.result().check(running.session().services().authorizer());
             Collection<SchemaObject> sources =
                     needed.result().relationsIn(scope.view().catalog());

@@ -48,7 +48,7 @@ public record ColumnDef(
 
     /** Returns the column with the catalog's version of its user-defined type, or this instance if the type is already current. */
     @SuppressWarnings("ReferenceEquality") // The versions of a user-defined type are equal.
-    ColumnDef refresh(Catalog catalog) {
+    public ColumnDef refresh(Catalog catalog) {
         List<ObjectAddress> used = TypeDef.addressesOf(type);
         SqlType current = !used.isEmpty() && catalog.object(used.get(0).id()) instanceof TypeDef found
                 ? found.refresh(type)

@@ -171,6 +171,18 @@ public enum ErrorCode {
     /** An application callback threw an exception, which is attached as the cause. */
     LISTENER_FAILED(1530, "38000", false),
 
+    // PL/pgSQL
+
+    /** An error from RAISE, which can choose another SQLSTATE. */
+    RAISE_EXCEPTION(1701, "P0001", false),
+    NO_DATA_FOUND(1702, "P0002", false),
+    TOO_MANY_ROWS(1703, "P0003", false),
+    ASSERT_FAILURE(1704, "P0004", false),
+    CASE_NOT_FOUND(1705, "20000", false),
+    NO_ACTIVE_HANDLER(1706, "0Z002", false),
+    MISSING_RETURN(1707, "2F005", false),
+    ASSIGNMENT_TO_CONSTANT(1708, "22005", false),
+
     // Table snapshots
     /** A concurrent writer published first on every attempt. */
     PUBLICATION_CONFLICT(1601, "40001", true),

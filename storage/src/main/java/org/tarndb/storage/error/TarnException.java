@@ -22,6 +22,9 @@ public final class TarnException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
+    /** A longer context is not extended, so that endless recursion does not produce a huge error. */
+    private static final int MAX_CONTEXT_LENGTH = 4096;
+
     /** A location in the statement text. Lines and columns start at 1. */
     public record Position(int line, int column) implements Serializable {}
 
@@ -38,6 +41,10 @@ public final class TarnException extends RuntimeException {
     private final @Nullable String hint;
     private final @Nullable Position position;
     private final @Nullable Subject subject;
+
+    // These fields are assigned only in a new copy.
+    private String sqlState;
+    private @Nullable String context;
 
     public TarnException(ErrorCode code, String message) {
         this(code, message, null);
@@ -56,6 +63,7 @@ public final class TarnException extends RuntimeException {
             @Nullable Subject subject,
             @Nullable Throwable cause) {
         this.code = code;
+        this.sqlState = code.sqlState();
         this.primaryMessage = message;
         this.detail = detail;
         this.hint = hint;
@@ -92,9 +100,35 @@ public final class TarnException extends RuntimeException {
         return copy(detail, hint, position, newSubject);
     }
 
+    /** Returns a copy that reports a SQLSTATE of a routine's choice. Its {@link #code} is unchanged. */
+    public TarnException withSqlState(String state) {
+        TarnException copy = copy(detail, hint, position, subject);
+        copy.sqlState = state;
+        return copy;
+    }
+
+    /**
+     * Returns a copy whose context has another line, which names a routine or statement that the error has left. The
+     * copy has no position, because that refers to a text other than the client's statement.
+     */
+    public TarnException withContext(String line) {
+        if (context != null && context.length() > MAX_CONTEXT_LENGTH) {
+            return this;
+        }
+        TarnException copy = copy(detail, hint, null, subject);
+        copy.context = context == null ? line : context + "\n" + line;
+        return copy;
+    }
+
+    private TarnException inherit(TarnException original) {
+        sqlState = code == original.code ? original.sqlState : sqlState;
+        context = original.context;
+        return this;
+    }
+
     /** Returns a copy without the cause and the suppressed exceptions. */
     public TarnException withoutCause() {
-        return new TarnException(code, primaryMessage, detail, hint, position, subject, null);
+        return new TarnException(code, primaryMessage, detail, hint, position, subject, null).inherit(this);
     }
 
     /** Returns the error to report in place of this one if the failed operation may have taken effect. */
@@ -107,7 +141,7 @@ public final class TarnException extends RuntimeException {
 
     /** Returns a new error that has this one as its cause and keeps its detail, hint and position. */
     public TarnException wrap(ErrorCode newCode, String message) {
-        return new TarnException(newCode, message, detail, hint, position, subject, this);
+        return new TarnException(newCode, message, detail, hint, position, subject, this).inherit(this);
     }
 
     private TarnException copy(
@@ -115,8 +149,9 @@ public final class TarnException extends RuntimeException {
             @Nullable String newHint,
             @Nullable Position newPosition,
             @Nullable Subject newSubject) {
-        TarnException copy =
-                new TarnException(code, primaryMessage, newDetail, newHint, newPosition, newSubject, getCause());
+        TarnException copy = new TarnException(
+                        code, primaryMessage, newDetail, newHint, newPosition, newSubject, getCause())
+                .inherit(this);
         copy.setStackTrace(getStackTrace());
         for (Throwable suppressed : getSuppressed()) {
             copy.addSuppressed(suppressed);
@@ -126,6 +161,16 @@ public final class TarnException extends RuntimeException {
 
     public ErrorCode code() {
         return code;
+    }
+
+    /** Returns the SQLSTATE that clients see. It differs from that of the code only if a routine raised the error. */
+    public String sqlState() {
+        return sqlState;
+    }
+
+    /** Returns the routines and statements in which the error occurred, one per line and innermost first, or null. */
+    public @Nullable String context() {
+        return context;
     }
 
     /** Returns the message without the detail, hint and position. */
@@ -149,12 +194,13 @@ public final class TarnException extends RuntimeException {
         return position;
     }
 
-    /** Returns the primary message and the position, followed by the detail and the hint on separate lines. */
+    /** Returns the primary message and the position, followed by the detail, hint and context on separate lines. */
     @Override
     public String getMessage() {
         return primaryMessage
                 + (position == null ? "" : " (line " + position.line() + ", column " + position.column() + ")")
                 + (detail == null ? "" : "\n  Detail: " + detail)
-                + (hint == null ? "" : "\n  Hint: " + hint);
+                + (hint == null ? "" : "\n  Hint: " + hint)
+                + (context == null ? "" : "\n  Where: " + context);
     }
 }

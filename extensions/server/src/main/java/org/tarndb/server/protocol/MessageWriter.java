@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Notice;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -143,9 +144,10 @@ public final class MessageWriter {
 
     /** Writes ErrorResponse. The position is a 1-based character number, or 0 if there is none. */
     public void error(String severity, TarnException error, int position) throws IOException {
-        report('E', severity, error.code().sqlState(), error.primaryMessage())
+        report('E', severity, error.sqlState(), error.primaryMessage())
                 .field('D', error.detail())
                 .field('H', error.hint())
+                .field('W', error.context())
                 .field('P', position > 0 ? Integer.toString(position) : null);
         TarnException.Subject subject = error.subject();
         if (subject != null) {
@@ -160,11 +162,11 @@ public final class MessageWriter {
                 .end();
     }
 
-    /** Writes NoticeResponse. Any lines after the first become the detail. */
-    public void notice(String severity, String sqlState, String message) throws IOException {
-        String[] parts = message.split("\n", 2);
-        report('N', severity, sqlState, parts[0])
-                .field('D', parts.length > 1 ? parts[1] : null)
+    /** Writes NoticeResponse. */
+    public void notice(Notice notice) throws IOException {
+        report('N', notice.severity().name(), notice.sqlState(), notice.message())
+                .field('D', notice.detail())
+                .field('H', notice.hint())
                 .int8(0)
                 .end();
     }

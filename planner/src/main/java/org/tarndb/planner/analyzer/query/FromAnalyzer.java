@@ -23,6 +23,7 @@ import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.query.TableReferenceVisitor;
 import org.tarndb.planner.algebra.AsOfVersion;
 import org.tarndb.planner.algebra.CatalogTable;
+import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionDomains;
@@ -33,10 +34,12 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.modify.Recheck;
+import org.tarndb.planner.exec.scan.ParameterScan;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
@@ -81,6 +84,10 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             FromItem item = FromItem.of(common.read(node, environment), alias, null, node, environment);
             return new FromItem(item.rel(), item.row(), environment.defining().contains(common));
         }
+        Variables.Table transition = environment.context().transitionTable(node.name());
+        if (transition != null && node.asOf() == null) {
+            return FromItem.of(transitionTable(transition, node), alias, null, node, environment);
+        }
         QueryCompilation compilation = environment.compilation();
         AsOfVersion version = node.asOf() == null ? null : compilation.version(node.asOf());
         NameResolver current = environment.context().names();
@@ -119,6 +126,18 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 node,
                 (ViewDef) relation,
                 environment);
+    }
+
+    private AnalyzedQuery transitionTable(Variables.Table table, NamedTable node) {
+        List<ResultColumn> columns = table.columns().stream()
+                .map(column -> column.refresh(environment.context().names().catalog()))
+                .map(column -> ResultColumn.of(column.name(), column.type()).withDomain(column.domain()))
+                .toList();
+        ParameterScan scan = new ParameterScan(
+                node.name().toString(),
+                table.parameter(),
+                columns.stream().map(ResultColumn::type).toList());
+        return AnalyzedQuery.of(OperatorRel.leaf(environment.compilation().cluster(), scan, List.of()), columns);
     }
 
     private AnalyzedQuery systemView(VirtualTable view, ObjectName name) {

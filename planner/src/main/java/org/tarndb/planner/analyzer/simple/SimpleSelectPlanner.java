@@ -111,6 +111,7 @@ public final class SimpleSelectPlanner {
         }
         if (!(select.from().get(0) instanceof NamedTable from)
                 || from.asOf() != null
+                || context.transitionTable(from.name()) != null
                 || !(context.names().find(from.name()) instanceof TableDef table)) {
             return null;
         }

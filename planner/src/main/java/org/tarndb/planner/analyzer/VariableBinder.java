@@ -1,0 +1,107 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.function.Variables;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/** The binder for references to the variables of a routine, which become parameters of the statement. */
+record VariableBinder(Variables variables, BindContext context) {
+    Expr parameter(Parameter node) {
+        String name = "$" + (node.index() + 1);
+        OutputColumn variable = find(List.of(name));
+        if (variable == null) {
+            throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "there is no parameter " + name);
+        }
+        return context.domains().set(node, variable.domain(), variable.expr());
+    }
+
+    /** Returns the variable or field that a name denotes, or null if the name must be looked up in the scope. */
+    @Nullable
+    OutputColumn column(QualifiedName name, Scope scope) {
+        OutputColumn variable = find(name.texts());
+        QualifiedName qualifier = name.qualifier();
+        OutputColumn record = variable != null || qualifier == null ? null : find(qualifier.texts());
+        if (record != null && record.expr().type().kind() == TypeKind.ROW) {
+            variable = RowScope.find(OutputColumn.fieldsOf(record.expr()), name.last());
+        }
+        if (variable == null) {
+            if (record != null && qualifier != null && scope.columns(qualifier) == null && fields(qualifier) != null) {
+                throw errorAt(
+                        name,
+                        ErrorCode.UNDEFINED_COLUMN,
+                        "record \"" + record.label() + "\" has no field \"" + name.last() + "\"");
+            }
+            return null;
+        }
+        return variables.conflict() == Variables.Conflict.USE_VARIABLE || !isColumn(name, scope)
+                ? variable
+                : yieldTo(name);
+    }
+
+    private static boolean isColumn(QualifiedName name, Scope scope) {
+        try {
+            return scope.column(name) != null || scope.columns(name) != null;
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.UNDEFINED_COLUMN) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Returns the row variable that {@code name.*} denotes, or null if the name must be looked up in the scope. */
+    @Nullable
+    OutputColumn row(QualifiedName name, Scope scope) {
+        return fields(name) == null
+                ? null
+                : variables.conflict() == Variables.Conflict.USE_VARIABLE || scope.columns(name) == null
+                        ? find(name.texts())
+                        : yieldTo(name);
+    }
+
+    private @Nullable OutputColumn yieldTo(Node column) {
+        if (variables.conflict() == Variables.Conflict.ERROR) {
+            throw errorAt(column, ErrorCode.AMBIGUOUS_COLUMN, "column reference \"" + column + "\" is ambiguous")
+                    .withDetail("The name denotes both a variable and a column.");
+        }
+        return null;
+    }
+
+    private @Nullable List<SqlType.Field> fields(QualifiedName name) {
+        Integer index = variables.names().get(name.texts());
+        SqlType type = index == null
+                ? SqlType.TEXT
+                : variables.declarations().get(index).type();
+        if (type.kind() == TypeKind.UNKNOWN) {
+            throw errorAt(name, ErrorCode.OBJECT_NOT_IN_STATE, "record \"" + name.last() + "\" is not assigned yet");
+        }
+        return type.kind() == TypeKind.ROW ? type.fields() : null;
+    }
+
+    private @Nullable OutputColumn find(List<String> name) {
+        Integer index = variables.names().get(name);
+        if (index == null) {
+            return null;
+        }
+        // The versions of a user-defined type are equal, so the plan cache may have kept an old one.
+        ColumnDef declared =
+                variables.declarations().get(index).refresh(context.names().catalog());
+        Expr value = declared.type().kind() == TypeKind.UNKNOWN
+                ? Literal.ofNull(SqlType.UNKNOWN)
+                : new ParameterRef(index, declared.type());
+        return OutputColumn.of(name.get(name.size() - 1), value).withDomain(declared.domain());
+    }
+}
