@@ -24,7 +24,11 @@ onCommit
     ;
 
 createView
-    : CREATE (OR REPLACE)? temporary? VIEW qualifiedName identifierList? AS query
+    : CREATE (OR REPLACE)? temporary? VIEW qualifiedName identifierList? (WITH optionList)? AS query checkOption?
+    ;
+
+checkOption
+    : WITH (LOCAL | CASCADED)? CHECK OPTION
     ;
 
 createSequence
@@ -65,6 +69,11 @@ alterSequence
 tableElement
     : columnDefinition
     | tableConstraint
+    | LIKE qualifiedName likeOption*
+    ;
+
+likeOption
+    : (INCLUDING | EXCLUDING) (ALL | identifier)
     ;
 
 columnDefinition
@@ -211,6 +220,7 @@ alterTableAction
     | ALTER COLUMN? identifier SET EXPRESSION AS expression       # setExpression
     | VALIDATE CONSTRAINT identifier                              # validateConstraint
     | SET optionList                                              # setOptions
+    | RESET identifierList                                        # resetOptions
     | RENAME CONSTRAINT identifier TO identifier                  # renameConstraint
     | RENAME COLUMN? identifier TO identifier                     # renameColumn
     ;
@@ -240,7 +250,7 @@ optionList
     ;
 
 option
-    : identifier EQUAL (value | DEFAULT)
+    : identifier (EQUAL (value | DEFAULT | ON))?
     ;
 
 alterJob

@@ -52,13 +52,17 @@ assignable
     ;
 
 select
-    : SELECT ((distinctOn | setQuantifier)? selectItem (COMMA selectItem)*)?
+    : SELECT ((distinctOn | setQuantifier)? selectItem (COMMA selectItem)*)? into?
         (FROM tableReference (COMMA tableReference)*)?
         (WHERE where=expression)?
         groupBy?
         (HAVING having=expression)?
         (WINDOW namedWindow (COMMA namedWindow)*)?
         (QUALIFY qualify=expression)?
+    ;
+
+into
+    : INTO (temporary | UNLOGGED)? TABLE? qualifiedName
     ;
 
 selectItem

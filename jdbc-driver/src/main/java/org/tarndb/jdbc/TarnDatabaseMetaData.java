@@ -441,7 +441,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public boolean supportsANSI92EntryLevelSQL() {
-        return false;
+        return true;
     }
 
     @Override
@@ -512,7 +512,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public boolean supportsCoreSQLGrammar() {
-        return false;
+        return true;
     }
 
     @Override

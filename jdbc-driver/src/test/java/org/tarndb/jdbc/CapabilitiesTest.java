@@ -49,8 +49,8 @@ class CapabilitiesTest {
             MixedCaseIdentifiers: CREATE TABLE T (a int)
             MixedCaseQuotedIdentifiers: CREATE TABLE "T" (a int)
             PositionedDelete: BEGIN; DECLARE c CURSOR FOR TABLE t; DELETE FROM t WHERE CURRENT OF c
-            PositionedUpdate: BEGIN; DECLARE c CURSOR FOR TABLE t; UPDATE t SET b = 1 WHERE CURRENT OF c
-            ANSI92EntryLevelSQL CoreSQLGrammar ExtendedSQLGrammar: CREATE VIEW v AS SELECT * FROM t WITH CHECK OPTION
+            PositionedUpdate ExtendedSQLGrammar: BEGIN; DECLARE c CURSOR FOR TABLE t; UPDATE t SET b = 1 WHERE CURRENT OF c
+            ANSI92EntryLevelSQL CoreSQLGrammar: CREATE VIEW v AS SELECT * FROM t WITH CHECK OPTION
             ANSI92IntermediateSQL ANSI92FullSQL: CREATE COLLATION c FROM "C"
             RefCursors: SELECT NULL::refcursor
             SchemasInDataManipulation: DELETE FROM public.t

@@ -47,13 +47,10 @@ final class UnsupportedFeatures {
             new Feature("(\\) )?INHERITS \\(|NO INHERIT|INHERIT \\w+", "table inheritance"),
             new Feature("PARTITION (BY (RANGE|LIST|HASH)|OF)|(ATTACH|DETACH) PARTITION", "table partitioning"),
             new Feature("TABLE \\S+ (\\. \\S+ )?\\( \\)", "a table without columns"),
-            new Feature("(WITH|RESET) \\( (FILLFACTOR|AUTOVACUUM_\\w+)", "storage parameter $2 in this clause"),
+            new Feature("WITH \\( (FILLFACTOR|AUTOVACUUM_\\w+)", "storage parameter $1 in this clause"),
             new Feature("STORAGE (PLAIN|EXTERNAL|EXTENDED|MAIN)|COMPRESSION (PGLZ|LZ4)", "a column storage option"),
-            new Feature("[(,] LIKE", "CREATE TABLE ... LIKE"),
             new Feature("(NOT ENFORCED|USING HEAP|ALTER CONSTRAINT|USING INDEX|AUTHORIZATION)", "$1"),
             new Feature("(SET (?:STATISTICS|STORAGE|COMPRESSION|LOGGED|UNLOGGED)|RECURSIVE VIEW)", "$1"),
-            new Feature("WITH (LOCAL |CASCADED )?CHECK OPTION", "WITH CHECK OPTION"),
-            new Feature("WITH \\( (SECURITY_\\w+|CHECK_OPTION)", "view option $1"),
             new Feature("\\) INCLUDE \\(", "INCLUDE in a constraint"),
             new Feature("DELETE SET (NULL|DEFAULT) \\(", "a column list for SET $1"),
             new Feature("EXCLUDE (USING|\\()", "an exclusion constraint"),
@@ -77,8 +74,7 @@ final class UnsupportedFeatures {
             new Feature("(FOR READ ONLY|AND (?:NO )?CHAIN)", "$1"),
             new Feature(
                     "(ONLY|WRITE|SERIALIZABLE|TRANSACTION) (, )?(NOT )?DEFERRABLE", "DEFERRABLE as a transaction mode"),
-            new Feature("USING \\( [^)]*\\) AS", "an alias for JOIN USING"),
-            new Feature("INTO (\\S+ ){1,5}FROM|SELECT (\\S+ )+INTO", "SELECT INTO"));
+            new Feature("USING \\( [^)]*\\) AS", "an alias for JOIN USING"));
 
     /** A pattern over upper-case tokens that are each enclosed in spaces, and a name that can refer to its groups. */
     private record Feature(Pattern pattern, String name) {

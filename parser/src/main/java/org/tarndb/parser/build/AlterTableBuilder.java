@@ -3,9 +3,11 @@ package org.tarndb.parser.build;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.AlterTableContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierContext;
@@ -145,6 +147,15 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     public AlterTableAction visitSetOptions(TarnParser.SetOptionsContext context) {
         return new AlterTableAction.SetOptions(
                 builders.ddl.storageOptions(context.optionList()), source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitResetOptions(TarnParser.ResetOptionsContext context) {
+        return new AlterTableAction.SetOptions(
+                DdlBuilder.storageOptions(builders.names.list(context.identifierList()).stream()
+                        .map(name -> new Option(name, new DefaultValue(name.position()), name.position()))
+                        .toList()),
+                source.position(context));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.tarndb.parser.build;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,9 +13,11 @@ import org.antlr.v4.runtime.tree.ParseTree;
 import org.antlr.v4.runtime.tree.RuleNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.statement.AddEnumValue;
@@ -42,6 +45,8 @@ import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.parser.ast.statement.TableElement;
+import org.tarndb.parser.ast.statement.TableElement.LikeClause;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser;
@@ -66,11 +71,13 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitCreateTable(TarnParser.CreateTableContext context) {
         requireDefault(context.tablespace());
-        List<ColumnDefinition> columns = new ArrayList<>();
+        List<TableElement> columns = new ArrayList<>();
         List<TableConstraint> constraints = new ArrayList<>();
         for (TarnParser.TableElementContext element : context.tableElement()) {
             if (element.columnDefinition() != null) {
                 columns.add(ColumnBuilder.column(builders, element.columnDefinition()));
+            } else if (element.LIKE() != null) {
+                columns.add(like(element));
             } else {
                 constraints.add(builders.constraints.ofTable(element.tableConstraint()));
             }
@@ -84,6 +91,36 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 constraints,
                 storageOptions(context.optionList()),
                 source.position(context));
+    }
+
+    private LikeClause like(TarnParser.TableElementContext context) {
+        Set<LikeClause.Property> included = EnumSet.noneOf(LikeClause.Property.class);
+        for (TarnParser.LikeOptionContext option : context.likeOption()) {
+            Set<LikeClause.Property> named = EnumSet.allOf(LikeClause.Property.class);
+            named.removeIf(property -> option.ALL() == null && !property.name().equals(keyword(option.identifier())));
+            if (named.isEmpty()) {
+                throw source.error(option.identifier(), "unrecognized LIKE option", null);
+            }
+            included.removeAll(named);
+            if (option.INCLUDING() != null) {
+                included.addAll(named);
+            }
+        }
+        return new LikeClause(name(context.qualifiedName()), included, source.position(context));
+    }
+
+    /** Builds the CREATE TABLE AS that SELECT INTO stands for. */
+    Statement selectInto(TarnParser.IntoContext into, Query query) {
+        return new CreateTableAs(
+                name(into.qualifiedName()),
+                into.temporary() != null,
+                null,
+                false,
+                List.of(),
+                List.of(),
+                query,
+                true,
+                query.position());
     }
 
     /** Delegates statements that have no visitor method in this class to {@link UserBuilder}. */
@@ -101,7 +138,11 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     /** Builds an option list without the options that only tune PostgreSQL's storage. */
     List<Option> storageOptions(TarnParser.@Nullable OptionListContext context) {
-        return builders.statements.options(context).stream()
+        return storageOptions(builders.statements.options(context));
+    }
+
+    static List<Option> storageOptions(List<Option> options) {
+        return options.stream()
                 .filter(option -> !option.name().text().matches("fillfactor|deduplicate_items|autovacuum_.*"))
                 .filter(option -> !(option.name().text().equals("oids")
                         && option.value() instanceof Literal.BooleanLiteral oids
@@ -136,11 +177,20 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitCreateView(TarnParser.CreateViewContext context) {
+        List<Option> options = new ArrayList<>(builders.statements.options(context.optionList()));
+        if (context.checkOption() != null) {
+            Position position = source.position(context.checkOption());
+            options.add(new Option(
+                    new Identifier("check_option", false, position),
+                    new Literal.StringLiteral(context.checkOption().LOCAL() == null ? "cascaded" : "local", position),
+                    position));
+        }
         return new CreateView(
                 name(context.qualifiedName()),
                 context.REPLACE() != null,
                 context.temporary() != null,
                 builders.names.list(context.identifierList()),
+                options,
                 builders.queries.query(context.query()),
                 source.position(context));
     }

@@ -32,6 +32,7 @@ import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.query.Values;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.CommonTableContext;
 import org.tarndb.parser.grammar.TarnParser.DataStatementContext;
 import org.tarndb.parser.grammar.TarnParser.DistinctOnContext;
@@ -160,6 +161,7 @@ final class QueryBuilder {
 
     private Query primary(QueryPrimaryContext context, boolean defaultAllowed) {
         if (context.select() != null) {
+            requireTopLevel(context.select().into());
             return select(context.select());
         }
         if (context.values() != null) {
@@ -172,6 +174,33 @@ final class QueryBuilder {
                         null,
                         null,
                         builders.source.position(context)));
+    }
+
+    /** Returns the INTO clause of the first SELECT of a query, or null. */
+    static TarnParser.@Nullable IntoContext into(OrderedQueryContext context) {
+        QueryPrimaryContext first = context.queryBody().queryTerm(0).queryPrimary(0);
+        if (first.subquery() != null) {
+            return into(first.subquery().query().orderedQuery());
+        }
+        return first.select() == null ? null : first.select().into();
+    }
+
+    private void requireTopLevel(TarnParser.@Nullable IntoContext into) {
+        if (into == null) {
+            return;
+        }
+        ParserRuleContext parent = into;
+        while (parent != null && !(parent instanceof DataStatementContext)) {
+            parent = parent.getParent();
+        }
+        if (!(parent instanceof DataStatementContext statement)
+                || statement.orderedQuery() == null
+                || into(statement.orderedQuery()) != into) {
+            throw builders.source.error(into, "SELECT ... INTO is not allowed here", null);
+        }
+        if (statement.getParent() instanceof TarnParser.PrepareContext) {
+            throw builders.source.unsupported(into, "SELECT INTO in PREPARE");
+        }
     }
 
     private Query values(ValuesContext context, boolean defaultAllowed) {

@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.AlterPublication;
 import org.tarndb.parser.ast.statement.Backup;
@@ -84,7 +85,9 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitDataStatement(TarnParser.DataStatementContext context) {
         if (context.orderedQuery() != null) {
-            return builders.queries.query(context.with(), context.orderedQuery(), false);
+            Query query = builders.queries.query(context.with(), context.orderedQuery(), false);
+            TarnParser.IntoContext into = QueryBuilder.into(context.orderedQuery());
+            return into == null ? query : builders.ddl.selectInto(into, query);
         }
         Statement body = context.getChild(context.getChildCount() - 1).accept(this);
         return context.with() == null
@@ -417,9 +420,14 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     private Option option(OptionContext context) {
-        Expression value = context.DEFAULT() == null
-                ? builders.expressions.value(context.value())
-                : new DefaultValue(source.position(context.DEFAULT().getSymbol()));
+        Expression value;
+        if (context.value() != null) {
+            value = builders.expressions.value(context.value());
+        } else if (context.DEFAULT() != null) {
+            value = new DefaultValue(source.position(context.DEFAULT().getSymbol()));
+        } else {
+            value = new Literal.BooleanLiteral(true, source.position(context));
+        }
         return new Option(builders.names.identifier(context.identifier()), value, source.position(context));
     }
 

@@ -33,6 +33,7 @@ public final class OperatorRel extends AbstractRelNode {
     private @Nullable ImmutableBitSet readColumns;
     private @Nullable List<SortKey> numbering;
     private boolean repeatable = true;
+    private boolean barrier;
 
     /**
      * Creates a node.
@@ -81,6 +82,17 @@ public final class OperatorRel extends AbstractRelNode {
                 List.of(),
                 true,
                 inputs -> operator.apply(inputs.get(0)));
+    }
+
+    /** Creates a node without an operator, below which only conditions that reveal nothing about a row can move. */
+    public static OperatorRel barrier(RelNode input) {
+        OperatorRel rel = streaming(input, plan -> plan);
+        rel.barrier = true;
+        return rel;
+    }
+
+    public boolean isBarrier() {
+        return barrier;
     }
 
     /**
@@ -165,6 +177,7 @@ public final class OperatorRel extends AbstractRelNode {
         copy.readColumns = readColumns;
         copy.numbering = numbering;
         copy.repeatable = repeatable;
+        copy.barrier = barrier;
         return copy;
     }
 

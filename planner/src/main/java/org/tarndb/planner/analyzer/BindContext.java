@@ -2,13 +2,16 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
@@ -49,6 +52,7 @@ public final class BindContext {
     private final Coercer coercer;
     private final PrivilegeCollector privileges;
     private final ExpressionDomains domains = new ExpressionDomains();
+    private final Map<NamedTable, WriteTarget> targets = new IdentityHashMap<>(1);
     private NameResolver names;
     private References references = new References();
     private @Nullable EvaluationContext statement;
@@ -96,6 +100,11 @@ public final class BindContext {
 
     public PrivilegeCollector privileges() {
         return privileges;
+    }
+
+    /** Returns the relation of each FROM item through which a statement finds the rows to modify. Modifiable. */
+    public Map<NamedTable, WriteTarget> targets() {
+        return targets;
     }
 
     public ExpressionDomains domains() {

@@ -168,14 +168,6 @@ public record NameResolver(Catalog catalog, SearchPath path) {
                         + SqlType.TEXT.literal(print(sequence.name())) + ")"));
     }
 
-    /** Looks up the target of a statement that modifies rows. */
-    public TableDef requireWritable(QualifiedName name) {
-        if (find(name) instanceof ViewDef view) {
-            throw StatementErrors.unsupported("modifying rows through " + view.describe(), name);
-        }
-        return requireTable(name);
-    }
-
     /** Creates the error for an object that does not exist, with a hint if the name looks misspelled. */
     public TarnException undefined(QualifiedName name, ObjectKind kind) {
         ObjectName resolved = resolve(name);

@@ -8,7 +8,9 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.RowField;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.SqlType;
 
 /** A named value: an item of a select list, or a column that a FROM clause makes visible. */
@@ -16,6 +18,15 @@ public record OutputColumn(Expr expr, ResultColumn column) {
     /** Creates a column that does not come from a table. */
     public static OutputColumn of(String label, Expr expr) {
         return new OutputColumn(expr, new ResultColumn(label, label, expr.type(), expr.nullable(), null));
+    }
+
+    /** Creates a column of a view from the value that its query computes. */
+    public static OutputColumn ofView(ViewDef view, int ordinal, Expr value) {
+        ColumnDef column = view.columns().get(ordinal);
+        return new OutputColumn(
+                value,
+                new ResultColumn(column.name(), column.name(), value.type(), value.nullable(), view.name())
+                        .withDomain(column.domain()));
     }
 
     public DomainDef.@Nullable Use domain() {

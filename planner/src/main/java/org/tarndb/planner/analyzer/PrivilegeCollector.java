@@ -1,18 +1,15 @@
 package org.tarndb.planner.analyzer;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.ViewDef;
 
 /**
  * The collector of a statement's {@link RequiredPrivileges}. It runs during analysis, so that a table counts even if the
@@ -20,7 +17,6 @@ import org.tarndb.storage.catalog.SchemaObject;
  */
 public final class PrivilegeCollector {
     private final List<Requirement> requirements = new ArrayList<>(2);
-    private final Set<NamedTable> targets = Collections.newSetFromMap(new IdentityHashMap<>(1));
     private final List<Predicate<Catalog>> builtIns = new ArrayList<>(0);
     private @Nullable SchemaObject view;
 
@@ -33,27 +29,15 @@ public final class PrivilegeCollector {
         requirements.add(new Requirement(object, privilege, view));
     }
 
-    /** Records a FROM item, which requires SELECT unless it is a {@linkplain #addTarget target}. */
-    public void addScan(NamedTable item, SchemaObject relation) {
-        if (!targets.contains(item)) {
-            add(relation, Privilege.SELECT);
-        }
-    }
-
     /** Records the name of a system view or a type, as a test that it denotes the same built-in object in a catalog. */
     public void addBuiltIn(Predicate<Catalog> resolves) {
         builtIns.add(resolves);
     }
 
-    /** Marks the FROM item through which a statement finds the rows to modify. */
-    public void addTarget(NamedTable item) {
-        targets.add(item);
-    }
-
-    /** Analyzes the query of a view, which runs with the privileges of the view's owner. */
+    /** Analyzes the query of a view, which runs with the privileges of the view's owner or its invoker. */
     public <T> T inView(SchemaObject inner, Supplier<T> analysis) {
         SchemaObject outer = view;
-        view = inner;
+        view = inner instanceof ViewDef invoked && invoked.isSecurityInvoker() ? null : inner;
         try {
             return analysis.get();
         } finally {

@@ -36,7 +36,8 @@ public final class RowScope implements Scope {
      *
      * @param name the name that qualifies its columns, or null for a subquery without an alias
      * @param schema the schema that may qualify the name, or null
-     * @param table the definition of a base table, otherwise null
+     * @param table the definition of a base table, otherwise null. For a view that a statement modifies, it is the
+     *     underlying table, and the columns are computed from its row.
      * @param source the item's syntax, or null outside a query
      * @param hidden the unnamed columns that follow the others: the encoded key and row of a base table, otherwise a
      *     constant. They are NULL only if an outer join found no row.
@@ -59,6 +60,11 @@ public final class RowScope implements Scope {
                 List<OutputColumn> columns,
                 List<Expr> hidden) {
             this(name, schema, table, source, columns, hidden, table);
+        }
+
+        /** Returns the number of columns that the item adds to the row, apart from the hidden ones. */
+        public int width() {
+            return table == null ? columns.size() : table.columns().size();
         }
 
         private boolean matches(QualifiedName qualifier) {
@@ -159,7 +165,7 @@ public final class RowScope implements Scope {
         if (!qualifiedOnly) {
             visible.addAll(relation.columns);
         }
-        width += relation.columns.size() + relation.hidden.size();
+        width += relation.width() + relation.hidden.size();
         return this;
     }
 
@@ -249,7 +255,7 @@ public final class RowScope implements Scope {
         for (Relation relation : locked) {
             tables.add(new Recheck.LockedTable(
                     Objects.requireNonNull(relation.table),
-                    ((ColumnRef) relation.hidden.get(0)).index() - relation.columns.size(),
+                    ((ColumnRef) relation.hidden.get(0)).index() - relation.width(),
                     outputs.add(relation.hidden.get(0)),
                     outputs.add(relation.hidden.get(1))));
         }

@@ -58,7 +58,7 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
             view.query().uses().stream().map(ObjectAddress::id).distinct().forEach(id -> {
                 SchemaObject used = catalog(session).object(id);
                 if (used != null && used.kind().hasRows()) {
-                    lock(session, used, user.asOwnerOf(view));
+                    lock(session, used, view.isSecurityInvoker() ? session.authorizer() : user.asOwnerOf(view));
                 }
             });
         }

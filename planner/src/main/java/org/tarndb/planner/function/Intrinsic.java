@@ -51,6 +51,11 @@ public enum Intrinsic implements Function {
         return Volatility.IMMUTABLE;
     }
 
+    /** Returns whether the operator is not arithmetic. */
+    public boolean isTest() {
+        return compareTo(EQUAL) >= 0;
+    }
+
     public boolean isComparison() {
         return compareTo(EQUAL) >= 0 && compareTo(IS_NOT_DISTINCT_FROM) <= 0;
     }

@@ -26,7 +26,10 @@ import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -263,24 +266,37 @@ final class DefaultPreparedSql implements PreparedSql {
         if (!dml.returning().isEmpty()) {
             return sql();
         }
-        TableDef table = new NameResolver(planned.catalog(), parsed.path()).requireWritable(dml.table());
+        SchemaObject relation = new NameResolver(planned.catalog(), parsed.path()).requireRelation(dml.table());
         String qualifier = quote(
                 Objects.requireNonNullElse(dml.alias(), dml.table().last()).text());
         String text = sql().indexOf(';') < 0
                 ? sql()
                 : ScriptSplitter.split(sql()).get(0).text();
-        List<TargetColumn> returned = chooser.apply(table.columns().stream()
-                .map(column -> new TargetColumn(
-                        column.name(),
-                        table.primaryKey().contains(table.ordinalOf(column.name())),
-                        column.defaultSql()))
-                .toList());
+        List<TargetColumn> returned =
+                chooser.apply(IntStream.range(0, relation.columns().size())
+                        .mapToObj(ordinal -> targetColumn(relation, ordinal))
+                        .toList());
         if (returned.isEmpty()) {
             return null;
         }
         return returned.stream()
                 .map(column -> qualifier + "." + quote(column.name()))
                 .collect(Collectors.joining(", ", text + "\nRETURNING ", ""));
+    }
+
+    /** Describes a column of a table, or that of a view by the column that it shows. */
+    private TargetColumn targetColumn(SchemaObject relation, int ordinal) {
+        String name = relation.columns().get(ordinal).name();
+        ObjectAddress stored = ViewDef.tableColumn(relation, ordinal, planned.catalog());
+        if (stored == null) {
+            return new TargetColumn(name, false, null);
+        }
+        TableDef table = (TableDef) planned.catalog().containerOf(stored);
+        int position = table.ordinalOfNumber(stored.part());
+        return new TargetColumn(
+                name,
+                table.primaryKey().contains(position),
+                table.columns().get(position).defaultSql());
     }
 
     @Override

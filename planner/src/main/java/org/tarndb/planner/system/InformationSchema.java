@@ -151,7 +151,14 @@ public final class InformationSchema {
         return view("tables", this::listTables)
                 .name("table", Listed::name)
                 .text("table_type", Listed::type)
+                .column(
+                        "is_insertable_into varchar",
+                        (listed, scan) -> isUpdatable(scan.catalog().object(listed.name), scan))
                 .key(Key.NAME, "table_name");
+    }
+
+    private static String isUpdatable(@Nullable SchemaObject relation, ViewBuilder.Scan scan) {
+        return ViewDef.isUpdatable(relation, scan.catalog()) ? "YES" : "NO";
     }
 
     private Stream<Listed> listTables(ViewBuilder.Scan scan) {
@@ -169,7 +176,9 @@ public final class InformationSchema {
         return view("views", scan -> scan.visible(ViewDef.class))
                 .name("table", ViewDef::name)
                 .text("view_definition", ViewDef::sql)
-                .constants("check_option varchar=NONE, is_updatable varchar=NO, is_insertable_into varchar=NO")
+                .text("check_option", view -> view.checkOption().name())
+                .column("is_updatable varchar", InformationSchema::isUpdatable)
+                .column("is_insertable_into varchar", InformationSchema::isUpdatable)
                 .key(Key.NAME, "table_name");
     }
 
@@ -246,6 +255,9 @@ public final class InformationSchema {
                 .yesNo(
                         "identity_cycle",
                         c -> c.sequence != null && c.sequence.options().cycle())
+                .column(
+                        "is_updatable varchar",
+                        (c, scan) -> ViewDef.tableColumn(c.table, c.ordinal, scan.catalog()) == null ? "NO" : "YES")
                 .key(Key.NAME, "table_name");
     }
 

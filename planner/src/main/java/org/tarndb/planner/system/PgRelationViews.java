@@ -4,6 +4,7 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -115,9 +116,12 @@ final class PgRelationViews {
     }
 
     private static @Nullable List<String> options(PgRelation relation) {
-        return relation.kind() != 'r' || relation.table().options().isEmpty()
+        Map<String, String> options = relation.object() instanceof ViewDef view
+                ? view.options()
+                : relation.kind() == 'r' ? relation.table().options() : Map.of();
+        return options.isEmpty()
                 ? null
-                : relation.table().options().entrySet().stream()
+                : options.entrySet().stream()
                         .map(option -> option.getKey().toLowerCase(Locale.ROOT) + "=" + option.getValue())
                         .toList();
     }

@@ -95,7 +95,7 @@ public record IndexShape(
     }
 
     /** Returns a copy with the column ordinals remapped, as needed after a column is dropped. */
-    IndexShape withOrdinals(UnaryOperator<Integer> mapper) {
+    public IndexShape withOrdinals(UnaryOperator<Integer> mapper) {
         return new IndexShape(
                 columns.stream()
                         .map(column ->

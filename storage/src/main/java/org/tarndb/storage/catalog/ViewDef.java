@@ -1,22 +1,65 @@
 package org.tarndb.storage.catalog;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
 /**
  * A view.
  *
  * @param query the query, which is rewritten when an object that it uses is altered
+ * @param options the validated options, with names and values in lower case
+ * @param source the relation that receives writes to the view, or null if the query is not automatically updatable
  */
 @Stored(2)
 public record ViewDef(
         @Stored(1) long id,
         @Stored(2) ObjectName name,
         @Stored(3) List<ColumnDef> columns,
-        @Stored(4) StoredSql query) implements SchemaObject {
+        @Stored(4) StoredSql query,
+        @Stored(5) SortedMap<String, String> options,
+        @Stored(value = 6, nullable = true) @Nullable Source source)
+        implements SchemaObject {
+
+    public static final String CHECK_OPTION = "check_option";
+    public static final String SECURITY_BARRIER = "security_barrier";
+    public static final String SECURITY_INVOKER = "security_invoker";
+
+    /**
+     * The only table or view in the FROM clause.
+     *
+     * @param columnNumbers for each column of the view, the number of the column that it shows, or {@link #COMPUTED}
+     */
+    public record Source(
+            @Stored(1) long relationId, @Stored(2) List<Integer> columnNumbers) {
+        public static final int COMPUTED = 0;
+    }
+
+    /** The conditions that a row written through a view must satisfy. */
+    public enum CheckOption {
+        NONE,
+        /** That of the view, and those that the check options of underlying views require. */
+        LOCAL,
+        /** Those of the view and of all underlying views. */
+        CASCADED
+    }
+
     public ViewDef {
         columns = List.copyOf(columns);
+        options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
+    }
+
+    /** Creates a read-only view without options. */
+    public ViewDef(long id, ObjectName name, List<ColumnDef> columns, StoredSql query) {
+        this(id, name, columns, query, Collections.emptySortedMap(), null);
     }
 
     @Override
@@ -39,17 +82,80 @@ public record ViewDef(
         return query.text();
     }
 
+    public CheckOption checkOption() {
+        String value = options.get(CHECK_OPTION);
+        return value == null ? CheckOption.NONE : value.equals("local") ? CheckOption.LOCAL : CheckOption.CASCADED;
+    }
+
+    /** Returns whether the user's conditions may see only the rows that the view returns. */
+    public boolean isSecurityBarrier() {
+        return Boolean.parseBoolean(options.get(SECURITY_BARRIER));
+    }
+
+    /** Returns whether the query runs with the privileges of the current user instead of the view's owner. */
+    public boolean isSecurityInvoker() {
+        return Boolean.parseBoolean(options.get(SECURITY_INVOKER));
+    }
+
+    /** Returns whether the view lacks a source, or computes all of its columns. */
+    public boolean showsNoColumn() {
+        return source == null || source.columnNumbers.stream().allMatch(number -> number == Source.COMPUTED);
+    }
+
+    /** Returns whether a relation is a table, or a view through which the rows of a table can be deleted. */
+    public static boolean isDeletable(@Nullable SchemaObject relation, Catalog catalog) {
+        return relation instanceof ViewDef view
+                ? view.source != null && isDeletable(catalog.object(view.source.relationId), catalog)
+                : relation != null && relation.kind() == ObjectKind.TABLE;
+    }
+
+    /** Returns whether a relation accepts INSERT and UPDATE. */
+    public static boolean isUpdatable(@Nullable SchemaObject relation, Catalog catalog) {
+        return relation != null
+                && IntStream.range(0, relation.columns().size())
+                        .anyMatch(ordinal -> tableColumn(relation, ordinal, catalog) != null);
+    }
+
+    /** Returns the column of a table that receives the values assigned to a column, or null if it is read-only. */
+    public static @Nullable ObjectAddress tableColumn(@Nullable SchemaObject relation, int ordinal, Catalog catalog) {
+        if (relation == null || ordinal < 0) {
+            return null;
+        }
+        if (relation instanceof ViewDef view && view.source != null) {
+            SchemaObject base = Objects.requireNonNull(catalog.object(view.source.relationId));
+            return tableColumn(base, base.ordinalOfNumber(view.source.columnNumbers.get(ordinal)), catalog);
+        }
+        return relation.kind() == ObjectKind.TABLE ? ObjectAddress.column(relation, ordinal) : null;
+    }
+
     @Override
     public ViewDef withName(ObjectName newName) {
-        return new ViewDef(id, newName, columns, query);
+        return new ViewDef(id, newName, columns, query, options, source);
     }
 
     public ViewDef withColumns(List<ColumnDef> newColumns) {
-        return new ViewDef(id, name, newColumns, query);
+        return new ViewDef(id, name, newColumns, query, options, source);
+    }
+
+    public ViewDef withColumn(int ordinal, ColumnDef column) {
+        List<ColumnDef> changed = new ArrayList<>(columns);
+        changed.set(ordinal, column);
+        return withColumns(changed);
+    }
+
+    /** Returns a copy without the default of a column. */
+    @Override
+    public ViewDef withoutPart(long part) {
+        int ordinal = ordinalOfNumber(part);
+        return withColumn(ordinal, columns.get(ordinal).withDefault(null));
+    }
+
+    public ViewDef withOptions(Map<String, String> newOptions) {
+        return new ViewDef(id, name, columns, query, new TreeMap<>(newOptions), source);
     }
 
     /** Returns a copy with other text for the same query. */
     public ViewDef withSql(String sql) {
-        return new ViewDef(id, name, columns, new StoredSql(sql, query.uses()));
+        return new ViewDef(id, name, columns, new StoredSql(sql, query.uses()), options, source);
     }
 }

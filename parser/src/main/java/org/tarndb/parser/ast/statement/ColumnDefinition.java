@@ -25,7 +25,7 @@ public record ColumnDefinition(
         boolean stored,
         List<TableConstraint> constraints,
         Position position)
-        implements Node {
+        implements TableElement {
     public ColumnDefinition {
         constraints = List.copyOf(constraints);
     }

@@ -16,7 +16,7 @@ public record CreateTable(
         boolean temporary,
         @Nullable OnCommit onCommit,
         boolean ifNotExists,
-        List<ColumnDefinition> columns,
+        List<TableElement> columns,
         List<TableConstraint> constraints,
         List<Option> options,
         Position position)

@@ -39,8 +39,10 @@ import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.ColumnValue;
+import org.tarndb.planner.exec.modify.ModifyLayout;
 import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.modify.TableModify;
@@ -50,9 +52,12 @@ import org.tarndb.planner.exec.modify.TableModify.Operation;
 import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef.CheckOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.lock.LockMode;
@@ -60,6 +65,7 @@ import org.tarndb.txn.lock.LockMode;
 /** The planner that turns one INSERT, UPDATE, DELETE or MERGE into a {@link TableModify}. */
 public final class DmlPlanner {
     private final QueryPlanner planner;
+    private final WriteTarget relation;
     private final TableDef table;
     private final TargetTable target;
     private final NamedTable reference;
@@ -74,16 +80,17 @@ public final class DmlPlanner {
         QualifiedName name = node.table();
         Identifier alias = node.alias();
         this.planner = planner;
-        this.table = planner.context().names().requireWritable(name);
-        this.target = new TargetTable(table, planner.context());
+        this.relation = WriteTarget.of(name, planner);
+        this.table = relation.table();
+        this.target = new TargetTable(relation, planner.context());
         this.returningItems = node.returning();
         Position position = name.position();
         // The schema keeps a common table expression of the same name from hiding the table.
         QualifiedName qualified = new QualifiedName(
-                List.of(new Identifier(table.name().schema(), true, position), name.last()), position);
+                List.of(new Identifier(relation.relation().name().schema(), true, position), name.last()), position);
         this.reference = new NamedTable(
                 qualified, null, alias == null ? null : new TableAlias(alias, List.of(), position), position);
-        planner.context().privileges().addTarget(reference);
+        planner.context().targets().put(reference, relation);
     }
 
     /** Plans a statement. Throws FEATURE_NOT_SUPPORTED if it is of another kind. */
@@ -108,7 +115,7 @@ public final class DmlPlanner {
     }
 
     private TableModify insert(Insert node) {
-        RowScope row = RowScope.of(table, node.alias());
+        RowScope row = relation.scope(node.alias());
         ModifyScope scope = new ModifyScope(row, row.relations().get(0));
         Query query = node.source();
         Plan source = null;
@@ -137,8 +144,11 @@ public final class DmlPlanner {
         }
         ExpressionBinder binder = planner.binder(new RowScope(), "VALUES");
         actions = new ArrayList<>();
-        List<Integer> listed =
-                rows.size() == 1 || node.columns().isEmpty() ? List.of() : target.ordinals(node.columns());
+        List<Integer> listed = rows.size() == 1 || node.columns().isEmpty()
+                ? List.of()
+                : target.ordinals(node.columns()).stream()
+                        .map(relation::tableOrdinal)
+                        .toList();
         for (RowConstructor row : rows) {
             if (row.values().size() != first.size()) {
                 throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
@@ -160,7 +170,8 @@ public final class DmlPlanner {
 
     private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
         List<@Nullable ColumnDef> columns = new ArrayList<>();
-        target.ordinals(node.columns()).forEach(ordinal -> columns.add(target.column(ordinal)));
+        target.ordinals(node.columns())
+                .forEach(ordinal -> columns.add(relation.relation().columns().get(ordinal)));
         PlannedQuery planned = planner.plan(query, columns);
         Plan source = planned.plan();
         List<SqlType> types = source.outputTypes();
@@ -193,7 +204,7 @@ public final class DmlPlanner {
                     values);
         }
         if (!clause.keys().isEmpty() || clause.constraint() != null) {
-            planner.context().privileges().add(table, Privilege.SELECT);
+            require(Privilege.SELECT);
         }
         requirePrivilege(action);
         ArbiterInference inference = new ArbiterInference(table, planner.context());
@@ -283,18 +294,37 @@ public final class DmlPlanner {
 
     private void requirePrivilege(Action action) {
         if (action.kind() != Action.Kind.NOTHING) {
-            planner.context()
-                    .privileges()
-                    .add(table, Privilege.valueOf(action.kind().name()));
+            require(Privilege.valueOf(action.kind().name()));
         }
+    }
+
+    private void require(Privilege privilege) {
+        relation.require(privilege, planner.context().privileges());
+    }
+
+    /** Returns the conditions that the check options of the views impose, starting with the innermost view. */
+    private List<TableModify.ViewCheck> viewChecks() {
+        List<TableModify.ViewCheck> checks = new ArrayList<>();
+        ModifyLayout layout = new ModifyLayout(table.columns().size());
+        boolean cascaded = false;
+        for (WriteTarget level = relation; level.base() != null; level = level.base()) {
+            CheckOption option = level.view().checkOption();
+            if (cascaded || option != CheckOption.NONE) {
+                Expr condition =
+                        Exprs.remapColumns(level.condition(), ordinal -> layout.column(ModifyLayout.NEW, ordinal));
+                checks.add(0, new TableModify.ViewCheck(level.view(), new RowExpr(condition)));
+            }
+            cascaded |= option == CheckOption.CASCADED;
+        }
+        return checks;
     }
 
     /** Records the privileges on the target. As in PostgreSQL, SELECT is required only to use its columns. */
     private void requirePrivileges() {
         actions.forEach(this::requirePrivilege);
-        if (planner.context().references().readsColumnsOf(table.name())
+        if (planner.context().references().readsColumnsOf(relation.relation().name())
                 || actions.stream().allMatch(action -> action.kind() == Action.Kind.NOTHING)) {
-            planner.context().privileges().add(table, Privilege.SELECT);
+            require(Privilege.SELECT);
         }
     }
 
@@ -311,6 +341,7 @@ public final class DmlPlanner {
                 List.copyOf(actions),
                 onConflict,
                 recheck,
+                viewChecks(),
                 OutputColumn.exprs(returning).stream().map(RowExpr::new).toList(),
                 OutputColumn.columns(returning),
                 planner.context().parameters().toList());

@@ -10,6 +10,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.exec.modify.ModifyLayout;
 import org.tarndb.planner.exec.modify.Recheck;
+import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -21,13 +22,19 @@ final class ModifyScope {
     private final RowScope from;
     private final Relation target;
     private final ModifyLayout layout;
+
+    /** The index of the first column of the table in {@link #from}. */
+    private final int firstColumn;
+
     private final Projection source = new Projection();
 
     /** Creates a scope in which {@code target}, an item of {@code from}, is the modified table. */
     ModifyScope(RowScope from, Relation target) {
         this.from = from;
         this.target = target;
-        this.layout = new ModifyLayout(target.columns().size());
+        this.layout = new ModifyLayout(target.width());
+        this.firstColumn =
+                target.hidden().isEmpty() ? 0 : ((ColumnRef) target.hidden().get(0)).index() - target.width();
         source.addAll(target.hidden());
     }
 
@@ -69,9 +76,6 @@ final class ModifyScope {
     }
 
     private Expr translate(Expr expr, int targetImage) {
-        List<Integer> targetIndexes = target.columns().stream()
-                .map(column -> ((ColumnRef) column.expr()).index())
-                .toList();
         return Exprs.replaceColumns(expr, column -> {
             if (column.index() >= from.width()) {
                 return Exprs.remapColumns(column, index -> index - from.width());
@@ -80,8 +84,8 @@ final class ModifyScope {
             if (targetImage == ModifyLayout.RETURNED && target.hidden().contains(column)) {
                 return Literal.TRUE;
             }
-            int ordinal = targetIndexes.indexOf(column.index());
-            return ordinal < 0
+            int ordinal = column.index() - firstColumn;
+            return ordinal < 0 || ordinal >= layout.columnCount()
                     ? computeInSource(column)
                     : Exprs.remapColumns(column, index -> layout.column(targetImage, ordinal));
         });
@@ -114,18 +118,20 @@ final class ModifyScope {
     }
 
     private Relation image(String name, int image) {
+        Expr exists = layoutColumn(layout.column(image, layout.columnCount()), SqlType.BOOLEAN);
         List<OutputColumn> columns = new ArrayList<>();
         for (OutputColumn column : target.columns()) {
-            columns.add(column.withExpr(layoutColumn(
-                    layout.column(image, columns.size()), column.expr().type())));
+            Expr value = Exprs.replaceColumns(
+                    column.expr(), used -> layoutColumn(layout.column(image, used.index() - firstColumn), used.type()));
+            columns.add(column.withExpr(
+                    value instanceof ColumnRef // Only a view has other columns, which are NULL without a row.
+                            ? value
+                            : new Case(
+                                    List.of(new Case.When(exists, value)),
+                                    Literal.ofNull(value.type()),
+                                    value.type())));
         }
-        return new Relation(
-                name,
-                null,
-                null,
-                null,
-                columns,
-                List.of(layoutColumn(layout.column(image, columns.size()), SqlType.BOOLEAN)));
+        return new Relation(name, null, null, null, columns, List.of(exists));
     }
 
     /**

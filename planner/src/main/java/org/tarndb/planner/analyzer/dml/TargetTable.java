@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.RowExpr;
@@ -42,15 +44,22 @@ import org.tarndb.planner.expr.RowField;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /** The rules for assigning to the columns of a table: defaults, identity columns and generated columns. */
 public final class TargetTable {
+    private final WriteTarget target;
     private final TableDef table;
     private final BindContext context;
     private final Map<Integer, ColumnValue> defaults = new HashMap<>();
 
     public TargetTable(TableDef table, BindContext context) {
-        this.table = table;
+        this(WriteTarget.of(table), context);
+    }
+
+    TargetTable(WriteTarget target, BindContext context) {
+        this.target = target;
+        this.table = target.table();
         this.context = context;
     }
 
@@ -82,7 +91,7 @@ public final class TargetTable {
                 Objects.equals(value.domain(), column(ordinal).domain()));
     }
 
-    ColumnDef column(int ordinal) {
+    private ColumnDef column(int ordinal) {
         return table.columns().get(ordinal);
     }
 
@@ -95,12 +104,12 @@ public final class TargetTable {
     public List<Integer> ordinals(List<Identifier> names) {
         Set<Integer> ordinals = new LinkedHashSet<>();
         for (Identifier name : names) {
-            if (!ordinals.add(NameResolver.requireColumn(table, name))) {
+            if (!ordinals.add(NameResolver.requireColumn(target.relation(), name))) {
                 throw errorAt(name, ErrorCode.DUPLICATE_COLUMN, "column \"" + name + "\" specified more than once");
             }
         }
         return names.isEmpty()
-                ? IntStream.range(0, table.columns().size()).boxed().toList()
+                ? IntStream.range(0, target.columns().size()).boxed().toList()
                 : List.copyOf(ordinals);
     }
 
@@ -121,11 +130,18 @@ public final class TargetTable {
                             ? "INSERT has more target columns than expressions"
                             : "INSERT has more expressions than target columns");
         }
-        SortedMap<Integer, ColumnValue> row = new TreeMap<>();
+        Map<Integer, @Nullable OutputColumn> assigned = new LinkedHashMap<>();
         for (int i = 0; i < width; i++) {
-            int ordinal = ordinals.get(i);
+            assigned.put(
+                    ordinals.get(i), values.bind(i, target.relation().columns().get(ordinals.get(i))));
+        }
+        for (WriteTarget level = target; level.base() != null; level = level.base()) {
+            assigned = inBase(level, assigned, node);
+        }
+        SortedMap<Integer, ColumnValue> row = new TreeMap<>();
+        for (int ordinal : assigned.keySet()) {
             ColumnDef column = column(ordinal);
-            OutputColumn value = values.bind(i, column);
+            OutputColumn value = assigned.get(ordinal);
             if (value == null || (column.isIdentity() && overriding == Overriding.USER)) {
                 continue;
             }
@@ -146,6 +162,37 @@ public final class TargetTable {
         return List.copyOf(row.values());
     }
 
+    /** Adds the defaults of a view to the values of an inserted row, and returns them by the ordinals of its base. */
+    private Map<Integer, @Nullable OutputColumn> inBase(
+            WriteTarget view, Map<Integer, @Nullable OutputColumn> values, Node node) {
+        requireUpdatable(view, node);
+        Map<Integer, @Nullable OutputColumn> result = new LinkedHashMap<>();
+        for (int i = 0; i < view.columns().size(); i++) {
+            ColumnDef column = view.relation().columns().get(i);
+            OutputColumn value = values.get(i) == null && column.effectiveDefault() != null
+                    ? OutputColumn.of("", DefaultBinder.bind(column, context))
+                    : values.get(i);
+            if (value != null || values.containsKey(i)) {
+                int ordinal = view.baseOrdinal(i);
+                if (value != null && result.get(ordinal) != null) {
+                    throw multipleAssignments(column.name(), node);
+                }
+                result.put(ordinal, value == null ? result.get(ordinal) : value);
+            }
+        }
+        return result;
+    }
+
+    private void requireUpdatable(WriteTarget view, Node node) {
+        if (view.base() != null && view.view().showsNoColumn()) {
+            throw WriteTarget.notUpdatable(view.relation(), node).withDetail("The view has no updatable columns.");
+        }
+    }
+
+    private static TarnException multipleAssignments(String column, Node node) {
+        return errorAt(node, ErrorCode.SYNTAX_ERROR, "multiple assignments to same column \"" + column + "\"");
+    }
+
     @FunctionalInterface
     interface ValueBinder {
         @Nullable
@@ -162,16 +209,20 @@ public final class TargetTable {
             boolean placed = assignment.columns().size() > 1 && !(assignment.value() instanceof RowConstructor);
             for (int i = 0; i < assignment.columns().size(); i++) {
                 Identifier name = assignment.columns().get(i);
-                int ordinal = NameResolver.requireColumn(table, name);
-                OutputColumn value = values.bind(i, column(ordinal));
-                if (value != null && isAlwaysGenerated(column(ordinal))) {
+                int named = NameResolver.requireColumn(target.relation(), name);
+                ColumnDef column = target.relation().columns().get(named);
+                OutputColumn value = values.bind(i, column);
+                requireUpdatable(target, name);
+                int ordinal = target.tableOrdinal(named);
+                // The DEFAULT of a view's column is never that of the table.
+                if ((value != null || target.base() != null) && isAlwaysGenerated(column(ordinal))) {
                     throw errorAt(
                             name, ErrorCode.GENERATED_ALWAYS, "column \"" + name + "\" can only be updated to DEFAULT");
                 }
                 OutputColumn assigned =
-                        value == null ? OutputColumn.of("", DefaultBinder.bind(column(ordinal), context)) : value;
+                        value == null ? OutputColumn.of("", DefaultBinder.bind(column, context)) : value;
                 if (row.put(ordinal, () -> placed ? assigned : assigned.map(placement)) != null) {
-                    throw errorAt(name, ErrorCode.SYNTAX_ERROR, "multiple assignments to same column \"" + name + "\"");
+                    throw multipleAssignments(name.text(), name);
                 }
             }
         }

@@ -32,6 +32,7 @@ import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.scan.ParameterScan;
@@ -41,8 +42,8 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.rewrite.Rels;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
@@ -76,6 +77,10 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
 
     @Override
     public FromItem visitNamedTable(NamedTable node) {
+        WriteTarget target = environment.context().targets().get(node);
+        if (target != null) {
+            return scan(target, node);
+        }
         TableAlias alias = FromItem.alias(node.alias(), node.name());
         CommonTableDefinition common = node.name().isSimple() && node.asOf() == null
                 ? environment.commonTables().get(node.name().last().text())
@@ -112,7 +117,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
         }
         SchemaObject relation = names.requireRelation(node.name());
         PrivilegeCollector privileges = environment.context().privileges();
-        privileges.addScan(node, Objects.requireNonNull(names.find(node.name())));
+        privileges.add(Objects.requireNonNull(names.find(node.name())), Privilege.SELECT);
         if (relation instanceof TableDef table) {
             return new FromItem(compilation.scan(new CatalogTable(table, version)), RowScope.of(node, table), false);
         }
@@ -140,6 +145,15 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
         return AnalyzedQuery.of(OperatorRel.leaf(environment.compilation().cluster(), scan, List.of()), columns);
     }
 
+    private FromItem scan(WriteTarget target, NamedTable node) {
+        RelNode rows = environment.compilation().scan(new CatalogTable(target.table(), null));
+        for (WriteTarget level : target.views()) {
+            rows = environment.subqueries().filter(rows, level.condition());
+            rows = level.view().isSecurityBarrier() ? OperatorRel.barrier(rows) : rows;
+        }
+        return new FromItem(rows, target.scanScope(node), false);
+    }
+
     private AnalyzedQuery systemView(VirtualTable view, ObjectName name) {
         return AnalyzedQuery.of(
                 environment.compilation().scan(view),
@@ -154,13 +168,13 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 .context()
                 .inStoredSql(
                         () -> new QueryAnalyzer(Environment.root(environment.compilation())).analyzeTyped(definition));
+        if (view.isSecurityBarrier()) {
+            query = AnalyzedQuery.of(
+                    OperatorRel.barrier(query.toRel(environment.subqueries())), OutputColumn.columns(query.columns()));
+        }
         List<OutputColumn> columns = new ArrayList<>();
-        for (ColumnDef column : view.columns()) {
-            Expr value = query.columns().get(columns.size()).expr();
-            columns.add(new OutputColumn(
-                    value,
-                    new ResultColumn(column.name(), column.name(), value.type(), value.nullable(), view.name())
-                            .withDomain(column.domain())));
+        for (int i = 0; i < view.columns().size(); i++) {
+            columns.add(OutputColumn.ofView(view, i, query.columns().get(i).expr()));
         }
         return new AnalyzedQuery(query.input(), columns);
     }

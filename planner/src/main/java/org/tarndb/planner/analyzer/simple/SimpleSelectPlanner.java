@@ -37,6 +37,7 @@ import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
@@ -82,10 +83,11 @@ public final class SimpleSelectPlanner {
 
     /** Plans a source like {@link QueryPlanner#planSource}, or returns null if it needs the optimizer. */
     public static @Nullable Plan planSource(Select select, QueryPlanner.SourceColumns columns, BindContext context) {
-        if (select.from().size() != 1 || !(select.from().get(0) instanceof NamedTable from)) {
+        if (select.from().size() != 1
+                || !(select.from().get(0) instanceof NamedTable from)
+                || !(context.names().find(from.name()) instanceof TableDef table)) {
             return null;
         }
-        TableDef table = context.names().requireTable(from.name());
         RowScope row = RowScope.of(from, table);
         SimpleSelectPlanner planner = new SimpleSelectPlanner(context, select, List.of());
         try {
@@ -116,7 +118,7 @@ public final class SimpleSelectPlanner {
             return null;
         }
         context.references().add(from, table.name());
-        context.privileges().addScan(from, table);
+        context.privileges().add(table, Privilege.SELECT);
         RowScope row = RowScope.of(from, table);
         PlannedQuery count = locks.isEmpty() && targets.isEmpty() ? planCount(table) : null;
         if (count != null) {

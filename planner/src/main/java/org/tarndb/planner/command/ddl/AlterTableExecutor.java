@@ -49,6 +49,7 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -106,13 +107,9 @@ final class AlterTableExecutor {
                 renameColumn(ddl, current, rename);
             } else if (current instanceof TableDef table) {
                 new AlterTableExecutor(ddl, table, pending, usedSequences).run(action);
-            } else {
+            } else if (!(current instanceof ViewDef view && ViewHandler.alter(ddl, view, action))) {
                 throw errorAt(
-                        action,
-                        action instanceof AlterTableAction.SetDefault
-                                ? ErrorCode.FEATURE_NOT_SUPPORTED
-                                : ErrorCode.WRONG_OBJECT_TYPE,
-                        "this action cannot be performed on " + target.describe());
+                        action, ErrorCode.WRONG_OBJECT_TYPE, "this action cannot be performed on " + target.describe());
             }
         }
     }

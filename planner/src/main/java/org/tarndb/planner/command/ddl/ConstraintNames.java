@@ -3,9 +3,11 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
@@ -40,6 +42,19 @@ final class ConstraintNames {
         }
         taken.add(name);
         return name;
+    }
+
+    /** Returns the labels of an index's columns, with a number appended to each repetition. */
+    static List<String> distinct(Stream<String> labels) {
+        List<String> names = new ArrayList<>();
+        labels.forEach(label -> {
+            String name = label;
+            for (int i = 1; names.contains(name); i++) {
+                name = label + i;
+            }
+            names.add(name);
+        });
+        return names;
     }
 
     /** Joins the parts, shortening the longer of the first two until the name fits. */

@@ -2,7 +2,6 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -122,18 +121,9 @@ public final class CreateIndexPlan extends DdlCommand {
 
     /** Returns the distinct names of the key parts and included columns, from which an index name is generated. */
     private List<String> columnNames() {
-        List<String> names = new ArrayList<>();
-        Stream.concat(
-                        node.keys().stream().map(key -> label(key.expression())),
-                        node.include().stream().map(Identifier::text))
-                .forEach(label -> {
-                    String name = label;
-                    for (int i = 1; names.contains(name); i++) {
-                        name = label + i;
-                    }
-                    names.add(name);
-                });
-        return names;
+        return ConstraintNames.distinct(Stream.concat(
+                node.keys().stream().map(key -> label(key.expression())),
+                node.include().stream().map(Identifier::text)));
     }
 
     private static String label(Expression key) {

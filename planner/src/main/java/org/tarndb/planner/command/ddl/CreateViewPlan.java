@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.QualifiedName;
@@ -21,6 +22,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.References;
+import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -73,8 +75,11 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
                 node.temporary()
                         || used.stream().anyMatch(object -> object.name().isTemporary()));
         columns.forEach(column -> ddl.lockType(column, name));
+        ViewDef.Source source = WriteTarget.sourceOf((Query) new SqlParser().parse(sql), planner(ddl));
+        LongFunction<ViewDef> definition = id -> ViewHandler.withOptions(
+                new ViewDef(id, name, columns, stored, Collections.emptySortedMap(), source), node.options());
         if (ddl.reserve(name, node.orReplace())) {
-            ddl.own(ddl.schema().createObject(id -> new ViewDef(id, name, columns, stored)));
+            ddl.own(ddl.schema().createObject(definition));
             return;
         }
         if (!(ddl.catalog().object(name) instanceof ViewDef old)) {
@@ -85,12 +90,14 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
             throw errorAt(
                     node, ErrorCode.INVALID_OBJECT_DEFINITION, "infinite recursion detected in " + old.describe());
         }
-        replace(ddl, old, new ViewDef(old.id(), name, columns, stored));
+        replace(ddl, old, definition.apply(old.id()));
     }
 
     private void replace(DdlContext ddl, ViewDef old, ViewDef view) {
         ddl.schema().lock(old);
-        if (Collections.indexOfSubList(view.columns(), old.columns()) != 0) {
+        List<ColumnDef> kept =
+                old.columns().stream().map(column -> column.withDefault(null)).toList();
+        if (Collections.indexOfSubList(view.columns(), kept) != 0) {
             throw errorAt(
                             node,
                             ErrorCode.INVALID_TABLE_DEFINITION,
@@ -98,7 +105,10 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
                     .withHint("Add new columns at the end, or drop the view first.");
         }
         ddl.session().authorizer().requireOwner(old); // The owner may have changed during the wait.
-        ddl.schema().replaceObject(view);
+        ddl.schema()
+                .replaceObject(view.withColumns(Stream.concat(
+                                old.columns().stream(), view.columns().stream().skip(kept.size()))
+                        .toList()));
         ddl.renames().updateViews(old);
     }
 

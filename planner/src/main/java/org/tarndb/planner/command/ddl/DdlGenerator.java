@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -112,6 +113,12 @@ public final class DdlGenerator {
     /** Returns a DEFAULT clause. Text with a space may be a predicate, which needs parentheses. */
     static String defaultClause(String sql) {
         return " DEFAULT " + (sql.contains(" ") ? "(" + sql + ")" : sql);
+    }
+
+    static String check(TableDef table, CheckDef check) {
+        return check.notNull()
+                ? "NOT NULL " + quote(table.columns().get(check.column(table)).name())
+                : "CHECK (" + check.sql() + ")";
     }
 
     public static String primaryKey(TableDef table) {

@@ -48,9 +48,7 @@ record Renames(DdlContext ddl) {
         viewsUsing(ObjectAddress.column(relation, ordinal))
                 .forEach(view -> RelationChange.rejectFieldSelection(view, column.name()));
         if (relation instanceof ViewDef view) {
-            List<ColumnDef> columns = new ArrayList<>(view.columns());
-            columns.set(ordinal, column.withName(newName));
-            ddl.schema().replaceObject(view.withColumns(columns));
+            ddl.schema().replaceObject(view.withColumn(ordinal, column.withName(newName)));
         } else {
             StoredExpressions.rewrite(
                     ddl.schema(), (TableDef) relation, ordinal, column.withName(newName), new SqlRewriter() {

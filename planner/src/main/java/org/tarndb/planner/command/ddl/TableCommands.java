@@ -21,6 +21,7 @@ import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.parser.ast.statement.TableElement;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
@@ -53,18 +54,31 @@ public final class TableCommands {
             return;
         }
         List<TableConstraint> constraints = new ArrayList<>();
-        node.columns().forEach(column -> constraints.addAll(column.constraints()));
+        List<ColumnDefinition> nodes = new ArrayList<>();
+        List<TableTemplate> templates = new ArrayList<>();
+        for (TableElement element : node.columns()) {
+            if (element instanceof ColumnDefinition column) {
+                nodes.add(column);
+                constraints.addAll(column.constraints());
+            } else {
+                TableTemplate template = TableTemplate.of(ddl, (TableElement.LikeClause) element);
+                CreateTable copy = template.expand();
+                copy.columns().forEach(column -> nodes.add((ColumnDefinition) column));
+                constraints.addAll(copy.constraints());
+                templates.add(template);
+            }
+        }
         constraints.addAll(node.constraints());
         TableConstraint.PrimaryKey key = primaryKey(name, constraints);
-        requireColumnNames(node.columns().stream().map(ColumnDefinition::name).toList());
+        requireColumnNames(nodes.stream().map(ColumnDefinition::name).toList());
         ColumnDefinitions definitions = new ColumnDefinitions(ddl, name);
-        List<ColumnDef> columns = node.columns().stream()
+        List<ColumnDef> columns = nodes.stream()
                 .map(column -> definitions.define(
                         column, key != null && key.columns().stream().anyMatch(column.name()::sameName)))
                 .collect(Collectors.toCollection(ArrayList::new));
         TableDef row = TableDef.builder(0, name).columns(columns).build();
         for (int i = 0; i < columns.size(); i++) {
-            Expression generated = node.columns().get(i).generatedAs();
+            Expression generated = nodes.get(i).generatedAs();
             if (generated != null) {
                 columns.set(i, definitions.withExpression(columns.get(i), generated, row));
             }
@@ -92,6 +106,7 @@ public final class TableCommands {
         for (TableConstraint.NotNull notNull : ofType(TableConstraint.NotNull.class, constraints)) {
             AlterTableExecutor.addNotNull(ddl, ddl.current(table), notNull, false);
         }
+        templates.forEach(template -> template.complete(table));
         for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {
             NameResolver names = ddl.latestNames();
             ddl.session().authorizer().require(names.requireTable(foreignKey.table()), Privilege.REFERENCES);

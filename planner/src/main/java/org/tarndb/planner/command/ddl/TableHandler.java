@@ -65,13 +65,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
                 columns.add(column);
             }
         }
-        List<String> checks = script.inlineChecks(
-                table,
-                table.checks(),
-                check -> check.notNull()
-                        ? "NOT NULL "
-                                + quote(table.columns().get(check.column(table)).name())
-                        : "CHECK (" + check.sql() + ")");
+        List<String> checks = script.inlineChecks(table, table.checks(), check -> DdlGenerator.check(table, check));
         script.create(table, script.ddl.createTable(table, columns, checks));
         List<IndexDef> beforeKey = table.indexesBeforeKey();
         if (!beforeKey.isEmpty()) {

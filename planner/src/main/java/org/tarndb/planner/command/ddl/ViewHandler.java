@@ -1,14 +1,35 @@
 package org.tarndb.planner.command.ddl;
 
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.AlterTableAction;
+import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.SettingValues;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /** The handler of views. */
 final class ViewHandler extends ObjectHandler<ViewDef> {
@@ -16,25 +37,107 @@ final class ViewHandler extends ObjectHandler<ViewDef> {
         super(ObjectKind.VIEW, ViewDef.class);
     }
 
+    /** Runs an action of ALTER VIEW on a locked view. Returns false if the action does not apply to views. */
+    static boolean alter(DdlContext ddl, ViewDef view, AlterTableAction action) {
+        if (action instanceof AlterTableAction.SetOptions set) {
+            ddl.schema().replaceObject(withOptions(view, set.options()));
+            return true;
+        }
+        if (!(action instanceof AlterTableAction.SetDefault || action instanceof AlterTableAction.DropDefault)) {
+            return false;
+        }
+        int ordinal = NameResolver.requireColumn(view, ((AlterTableAction.AlterColumn) action).column());
+        ColumnDef column = view.columns().get(ordinal);
+        ddl.schema()
+                .replaceObject(view.withColumn(
+                        ordinal,
+                        action instanceof AlterTableAction.SetDefault set
+                                ? new ColumnDefinitions(ddl, view.name()).withDefault(column, set.value())
+                                : column.withDefault(null)));
+        return true;
+    }
+
+    /** Returns a view with some options set or reset. */
+    static ViewDef withOptions(ViewDef view, List<Option> nodes) {
+        Map<String, String> options = new HashMap<>(view.options());
+        Set<String> seen = new HashSet<>();
+        for (Option node : nodes) {
+            String name = node.name().text();
+            String value = SettingValues.of(name, node.value());
+            if (value == null) {
+                options.remove(name);
+            } else if (seen.add(name)) {
+                options.put(name, validate(node, value.toLowerCase(Locale.ROOT)));
+            } else {
+                throw errorAt(
+                        node, ErrorCode.INVALID_PARAMETER_VALUE, "parameter \"" + name + "\" specified more than once");
+            }
+        }
+        if (options.containsKey(ViewDef.CHECK_OPTION) && view.showsNoColumn()) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "WITH CHECK OPTION is supported only on automatically updatable views");
+        }
+        return view.withOptions(options);
+    }
+
+    private static String validate(Option node, String value) {
+        String name = node.name().text();
+        boolean isFlag = name.equals(ViewDef.SECURITY_BARRIER) || name.equals(ViewDef.SECURITY_INVOKER);
+        if (!isFlag && !name.equals(ViewDef.CHECK_OPTION)) {
+            throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized parameter \"" + name + "\"");
+        }
+        if (!value.matches(isFlag ? "t|true|on|y|yes|1|f|false|off|n|no|0" : "local|cascaded")) {
+            throw errorAt(
+                    node, ErrorCode.INVALID_PARAMETER_VALUE, "invalid value for option \"" + name + "\": " + value);
+        }
+        return isFlag ? String.valueOf(value.matches("t|true|on|y|yes|1")) : value;
+    }
+
     @Override
     void rewrite(DdlContext ddl, ViewDef view, SqlRewriter rewriter) {
-        ddl.schema().replaceObject(view.withSql(SqlPrinter.rewrite(new SqlParser().parse(view.sql()), rewriter)));
+        ViewDef changed = view.withSql(SqlPrinter.rewrite(new SqlParser().parse(view.sql()), rewriter));
+        ddl.schema().replaceObject(rewriteDefaults(changed, (column, value) -> rewriter));
     }
 
     @Override
     void rewriteBound(DdlContext ddl, ViewDef view, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
+        BindContext context = planner.context();
         Query query = (Query) new SqlParser().parse(view.sql());
-        planner.context().inStoredSql(() -> planner.plan(query));
-        ddl.schema()
-                .replaceObject(view.withSql(SqlPrinter.rewrite(
-                        query, rewriters.apply(planner.context().coercer()))));
+        context.inStoredSql(() -> planner.plan(query));
+        ViewDef changed = view.withSql(SqlPrinter.rewrite(query, rewriters.apply(context.coercer())));
+        ddl.schema().replaceObject(rewriteDefaults(changed, (column, value) -> {
+            context.inStoredSql(
+                    () -> planner.binder(new RowScope(), "DEFAULT expressions").bindAssigned(value, column));
+            return rewriters.apply(context.coercer());
+        }));
+    }
+
+    private static ViewDef rewriteDefaults(ViewDef view, BiFunction<ColumnDef, Expression, SqlRewriter> rewriters) {
+        return view.withColumns(view.columns().stream()
+                .map(column -> column.expression() == null
+                        ? column
+                        : column.withDefault(column.expression().rewrite(sql -> {
+                            Expression value = new SqlParser().parseExpression(sql);
+                            return SqlPrinter.rewrite(value, rewriters.apply(column, value));
+                        })))
+                .toList());
     }
 
     @Override
     void dump(ViewDef view, DdlScript script) {
+        String name = DdlGenerator.name(view);
         script.create(
                 view,
-                "CREATE VIEW " + DdlGenerator.name(view) + " " + DdlGenerator.columnNames(view.columns().stream())
-                        + " AS\n    " + view.sql());
+                "CREATE VIEW " + name + " " + DdlGenerator.columnNames(view.columns().stream())
+                        + DdlGenerator.options(" WITH ", view.options()) + " AS\n    " + view.sql());
+        for (ColumnDef column : view.columns()) {
+            if (column.expression() != null) {
+                script.defer(
+                        ObjectAddress.column(view, column.name()).as(ObjectKind.DEFAULT),
+                        "ALTER VIEW " + name + " ALTER " + Identifiers.quote(column.name()) + " SET"
+                                + DdlGenerator.defaultClause(column.expression().text()));
+            }
+        }
     }
 }

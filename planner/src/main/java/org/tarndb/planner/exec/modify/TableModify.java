@@ -14,6 +14,7 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Upsert;
@@ -37,6 +38,7 @@ public record TableModify(
         List<Action> actions,
         @Nullable OnConflict onConflict,
         @Nullable Recheck recheck,
+        List<ViewCheck> checks,
         List<RowExpr> returning,
         List<ResultColumn> columns,
         List<SqlType> parameterTypes)
@@ -72,9 +74,13 @@ public record TableModify(
             Action action,
             @Nullable LockMode updateMode) {}
 
+    /** The condition of a view, which a check option requires each new row to satisfy. */
+    public record ViewCheck(ViewDef view, RowExpr condition) {}
+
     /** Creates a plan without a source, whose rows the caller passes to {@link TableWriter#insert}. */
     public static TableModify insertInto(RowAssembler target) {
-        return new TableModify(Operation.INSERT, target, null, List.of(), null, null, List.of(), List.of(), List.of());
+        return new TableModify(
+                Operation.INSERT, target, null, List.of(), null, null, List.of(), List.of(), List.of(), List.of());
     }
 
     /** Returns whether the statement is a plain insert that may have more than one row. */
@@ -88,6 +94,7 @@ public record TableModify(
         return operators == null
                 && onConflict == null
                 && returning.isEmpty()
+                && checks.isEmpty()
                 && actions.size() == 1
                 && actions.get(0).values().stream()
                         .noneMatch(column -> Exprs.isVolatile(column.value().source()))

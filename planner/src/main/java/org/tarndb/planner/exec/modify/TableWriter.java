@@ -209,6 +209,14 @@ public final class TableWriter {
     }
 
     private void recordChange() {
+        for (int i = 0; i < plan.checks().size() && current.newValues != null; i++) {
+            TableModify.ViewCheck check = plan.checks().get(i);
+            if (!check.condition().test(current, context)) {
+                throw new TarnException(
+                        ErrorCode.CHECK_OPTION_VIOLATION,
+                        "new row violates check option for " + check.view().describe());
+            }
+        }
         count++;
         if (returned != null) {
             @Nullable Object[] row = new @Nullable Object[plan.returning().size()];

@@ -19,6 +19,7 @@ import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
@@ -53,6 +54,7 @@ final class ObjectFunctions implements FunctionLibrary {
         definitions(d);
         comments(d);
         sizes(d);
+        updatability(d);
         absentFeatures(d);
         lookup(
                 d,
@@ -177,6 +179,37 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_get_function_arguments pg_get_function_identity_arguments(oid) -> text",
                 "Parameters of a function.",
                 a -> function(a).map(function -> PgFunctions.print(function.parameters())));
+    }
+
+    private static void updatability(Declarations d) {
+        d.scalar(
+                        "pg_relation_is_updatable(regclass, include_triggers boolean) -> integer",
+                        "Sum of the statements that a relation accepts: 4 for UPDATE, 8 for INSERT, 16 for DELETE.",
+                        a -> {
+                            SchemaObject relation = withRows(a);
+                            Catalog catalog = objects(a).catalog();
+                            return (ViewDef.isUpdatable(relation, catalog) ? 12L : 0L)
+                                    + (ViewDef.isDeletable(relation, catalog) ? 16L : 0L);
+                        })
+                .stable();
+        d.scalar(
+                        "pg_column_is_updatable(regclass, position smallint, include_triggers boolean) -> boolean",
+                        "Whether a column can be assigned to.",
+                        a -> {
+                            SchemaObject relation = withRows(a);
+                            int ordinal = relation == null ? -1 : relation.ordinalOfNumber(a.integer(1));
+                            return ViewDef.tableColumn(
+                                            relation, ordinal, objects(a).catalog())
+                                    != null;
+                        })
+                .stable();
+    }
+
+    private static @Nullable SchemaObject withRows(Arguments a) {
+        return relation(a, 0)
+                .filter(relation -> relation.index() == null)
+                .map(PgRelation::object)
+                .orElse(null);
     }
 
     private static void comments(Declarations d) {

@@ -40,7 +40,9 @@ import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
@@ -150,10 +152,13 @@ public final class LogicalRules {
         List<RexNode> below = new ArrayList<>();
         List<RexNode> above = new ArrayList<>();
         for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
-            boolean movable = !operator.partition().isEmpty()
-                    && operator.partition().contains(Rexes.inputFields(List.of(conjunct)))
-                    && !Exprs.contains(
-                            Rexes.toExpr(conjunct), part -> part instanceof Subquery && Exprs.usesColumns(part));
+            boolean movable = operator.isBarrier()
+                    ? isLeakproof(Rexes.toExpr(conjunct))
+                    : !operator.partition().isEmpty()
+                            && operator.partition().contains(Rexes.inputFields(List.of(conjunct)))
+                            && !Exprs.contains(
+                                    Rexes.toExpr(conjunct),
+                                    part -> part instanceof Subquery && Exprs.usesColumns(part));
             (movable ? below : above).add(conjunct);
         }
         if (below.isEmpty()) {
@@ -164,6 +169,15 @@ public final class LogicalRules {
         return operator.isRepeatable()
                 ? Rels.filter(filtered, above)
                 : Rels.filter(filtered.withPartition(ImmutableBitSet.of()), List.of(filter.getCondition()));
+    }
+
+    /** Returns whether an expression passes the values of a row only to operators that neither fail nor have effects. */
+    private static boolean isLeakproof(Expr expr) {
+        boolean safe = expr instanceof ColumnRef
+                || expr instanceof Logical
+                || expr instanceof InSet
+                || (expr instanceof Call call && call.function() instanceof Intrinsic operator && operator.isTest());
+        return safe ? Exprs.children(expr).stream().allMatch(LogicalRules::isLeakproof) : !Exprs.usesColumns(expr);
     }
 
     /** Limits the input of {@code row_number()} if there is only one partition and a filter bounds the number. */

@@ -1,0 +1,235 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.QueryExpression;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.planner.exec.modify.Recheck;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The relation that a statement modifies: a table, or an automatically updatable view on another such relation. The
+ * column references in all expressions are the ordinals of {@code table}, so a write through a view is planned as a
+ * write to the table.
+ *
+ * @param base the relation that a view selects from, or null for the table
+ * @param condition the WHERE clause of a view, without those of its base
+ */
+public record WriteTarget(
+        SchemaObject relation, TableDef table, @Nullable WriteTarget base, List<OutputColumn> columns, Expr condition) {
+
+    /** The errors for calls that make a select list depend on more than one row, or return more than one. */
+    private static final Set<ErrorCode> NOT_SCALAR =
+            Set.of(ErrorCode.GROUPING_ERROR, ErrorCode.WINDOWING_ERROR, ErrorCode.FEATURE_NOT_SUPPORTED);
+
+    public static WriteTarget of(TableDef table) {
+        return new WriteTarget(table, table, null, OutputColumn.references(RowScope.columnsOf(table), 0), Literal.TRUE);
+    }
+
+    /** Resolves the target of a statement. Throws OBJECT_NOT_IN_STATE for a view that is not updatable. */
+    public static WriteTarget of(QualifiedName name, QueryPlanner planner) {
+        NameResolver names = planner.context().names();
+        return names.find(name) instanceof ViewDef view ? of(view, planner, name) : of(names.requireTable(name));
+    }
+
+    private static WriteTarget of(ViewDef view, QueryPlanner planner, Node node) {
+        BindContext context = planner.context();
+        if (view.source() == null) {
+            throw notUpdatable(view, node)
+                    .withDetail(
+                            "An updatable view selects from one table or view, without WITH, DISTINCT, GROUP BY,"
+                                    + " HAVING, LIMIT, OFFSET, set operations, or aggregate, window or set-returning functions.");
+        }
+        SchemaObject source = context.names().catalog().object(view.source().relationId());
+        context.enter();
+        WriteTarget base = source instanceof ViewDef inner
+                ? of(inner, planner, node)
+                : of((TableDef) Objects.requireNonNull(source));
+        context.exit();
+        Select select = Objects.requireNonNull(simpleSelect((Query) new SqlParser().parse(view.sql())));
+        return context.privileges().inView(view, () -> context.inStoredSql(() -> base.bind(view, select, planner)));
+    }
+
+    public static TarnException notUpdatable(SchemaObject view, Node node) {
+        return errorAt(node, ErrorCode.OBJECT_NOT_IN_STATE, "cannot change rows through " + view.describe());
+    }
+
+    /** Binds a view on this relation. */
+    private WriteTarget bind(ViewDef view, Select select, QueryPlanner planner) {
+        RowScope row = scope((NamedTable) select.from().get(0), relation, columns);
+        List<OutputColumn> outputs = new ArrayList<>();
+        for (OutputColumn value : planner.binder(row, "SELECT").bindSelectList(select.items())) {
+            BindContext.checkLimit(Exprs.size(value.expr()), BindContext.MAX_EXPANSION, "operations in a view column");
+            outputs.add(OutputColumn.ofView(view, outputs.size(), value.expr()));
+        }
+        Expr where = select.where() == null
+                ? Literal.TRUE
+                : planner.binder(row, "WHERE").bindCondition(select.where());
+        return new WriteTarget(view, table, this, outputs, where);
+    }
+
+    private static RowScope scope(NamedTable item, SchemaObject relation, List<OutputColumn> columns) {
+        return new RowScope()
+                .add(
+                        new RowScope.Relation(
+                                item.alias() == null
+                                        ? relation.name().name()
+                                        : item.alias().name().text(),
+                                null,
+                                null,
+                                item,
+                                RowScope.rename(
+                                        columns,
+                                        item.alias() == null
+                                                ? List.of()
+                                                : item.alias().columns()),
+                                List.of(),
+                                relation),
+                        false);
+    }
+
+    /** Returns the SELECT of a query if its clauses only filter, sort or lock the rows of one FROM item, or null. */
+    private static @Nullable Select simpleSelect(Query query) {
+        if (query instanceof QueryExpression clauses) {
+            return clauses.with() == null && clauses.limit() == null ? simpleSelect(clauses.body()) : null;
+        }
+        return query instanceof Select select
+                        && select.from().size() == 1
+                        && select.from().get(0) instanceof NamedTable from
+                        && from.asOf() == null
+                        && !select.distinct()
+                        && select.distinctOn().isEmpty()
+                        && select.groupBy() == null
+                        && select.having() == null
+                        && select.qualify() == null
+                ? select
+                : null;
+    }
+
+    /** Returns the source of a view with a valid query, or null if the view is not automatically updatable. */
+    public static ViewDef.@Nullable Source sourceOf(Query query, QueryPlanner planner) {
+        Select select = simpleSelect(query);
+        NamedTable from = select == null ? null : (NamedTable) select.from().get(0);
+        SchemaObject relation = from == null ? null : planner.context().names().find(from.name());
+        if (select == null || from == null || !(relation instanceof ViewDef || relation instanceof TableDef)) {
+            return null;
+        }
+        List<OutputColumn> columns = new ArrayList<>();
+        for (ColumnDef column : relation.columns()) {
+            columns.add(OutputColumn.of(column.name(), new ColumnRef(columns.size(), column.type(), true))
+                    .withDomain(column.domain()));
+        }
+        try {
+            return new ViewDef.Source(
+                    relation.id(),
+                    planner.binder(scope(from, relation, columns), "SELECT").bindSelectList(select.items()).stream()
+                            .map(value -> value.expr() instanceof ColumnRef column
+                                            && Objects.equals(
+                                                    value.domain(),
+                                                    columns.get(column.index()).domain())
+                                    ? relation.columnNumber(column.index())
+                                    : ViewDef.Source.COMPUTED)
+                            .toList());
+        } catch (TarnException e) {
+            if (NOT_SCALAR.contains(e.code())) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the views from the one that selects from the table to this one. */
+    public List<WriteTarget> views() {
+        List<WriteTarget> views = new ArrayList<>();
+        for (WriteTarget level = this; level.base != null; level = level.base) {
+            views.add(0, level);
+        }
+        return views;
+    }
+
+    /** Returns the view, if this is not the table. */
+    public ViewDef view() {
+        return (ViewDef) relation;
+    }
+
+    /** Returns the ordinal in the table of a column. Throws FEATURE_NOT_SUPPORTED if a view computes the column. */
+    public int tableOrdinal(int ordinal) {
+        return base == null ? ordinal : base.tableOrdinal(baseOrdinal(ordinal));
+    }
+
+    /** Behaves like {@link #tableOrdinal}, but returns the ordinal in the base of a view. */
+    public int baseOrdinal(int ordinal) {
+        int number = Objects.requireNonNull(view().source()).columnNumbers().get(ordinal);
+        if (number == ViewDef.Source.COMPUTED) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot assign to column \"" + columns.get(ordinal).label() + "\" of "
+                                    + relation.describe())
+                    .withDetail("Only view columns that are columns of the base relation are updatable.");
+        }
+        return Objects.requireNonNull(base).relation.ordinalOfNumber(number);
+    }
+
+    /** Returns the scope of one table row, under the names of this relation. */
+    public RowScope scope(@Nullable Identifier alias) {
+        return scope(alias, null, List.of());
+    }
+
+    /** Returns the scope of a scan of the table, whose rows satisfy the conditions of the views. */
+    public RowScope scanScope(NamedTable item) {
+        int count = table.columns().size();
+        RowScope scope = scope(
+                item.alias() == null ? null : item.alias().name(),
+                item,
+                List.of(new ColumnRef(count, SqlType.BYTEA, false), new ColumnRef(count + 1, SqlType.BYTEA, false)));
+        views().forEach(view -> scope.addCondition(Recheck.Condition.rejecting(view.condition)));
+        return scope;
+    }
+
+    private RowScope scope(@Nullable Identifier alias, @Nullable NamedTable item, List<Expr> hidden) {
+        return new RowScope()
+                .add(
+                        new RowScope.Relation(
+                                alias == null ? relation.name().name() : alias.text(),
+                                alias == null ? relation.name().schema() : null,
+                                table,
+                                item,
+                                columns,
+                                hidden,
+                                relation),
+                        false);
+    }
+
+    /** Records that the statement needs a privilege, which the owner of each view needs on its base. */
+    public void require(Privilege privilege, PrivilegeCollector privileges) {
+        privileges.add(relation, privilege);
+        if (base != null) {
+            privileges.inView(relation, () -> {
+                base.require(privilege, privileges);
+                return true;
+            });
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package org.tarndb.planner.command.ddl;
+
+import static java.util.Objects.requireNonNull;
+import static org.tarndb.parser.Identifiers.quote;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.statement.CreateTable;
+import org.tarndb.parser.ast.statement.TableElement.LikeClause;
+import org.tarndb.parser.ast.statement.TableElement.LikeClause.Property;
+import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.Namespace;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.lock.LockMode;
+
+/** The source of a LIKE clause in CREATE TABLE. */
+record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
+
+    /** Looks up and locks the source. */
+    static TableTemplate of(DdlContext ddl, LikeClause clause) {
+        SchemaObject source = ddl.names().find(clause.source());
+        if (source == null) {
+            throw ddl.names().undefined(clause.source(), ObjectKind.TABLE);
+        }
+        if (!source.kind().hasRows()) {
+            throw errorAt(clause, ErrorCode.WRONG_OBJECT_TYPE, source.describe() + " is invalid in LIKE clause");
+        }
+        ddl.schema().lock(source, LockMode.ACCESS_SHARE);
+        ddl.latestAuthorizer().require(source, Privilege.SELECT);
+        return new TableTemplate(ddl, clause, ddl.current(source));
+    }
+
+    private boolean includes(Property property) {
+        return clause.included().contains(property);
+    }
+
+    /** Returns a statement with the columns, checks and primary key that the clause stands for. */
+    CreateTable expand() {
+        List<String> elements = new ArrayList<>();
+        for (ColumnDef column : source.columns()) {
+            elements.add(quote(column.name()) + " " + DdlGenerator.declaredType(column)
+                    + (column.nullable() ? "" : " NOT NULL") + valueClause(column));
+        }
+        if (source instanceof TableDef table) {
+            for (CheckDef check : checks(table)) {
+                elements.add(DdlGenerator.constraint(check.name()) + DdlGenerator.check(table, check));
+            }
+            if (table.hasPrimaryKey() && includes(Property.INDEXES)) {
+                elements.add(DdlGenerator.primaryKey(table));
+            }
+        }
+        return (CreateTable) new SqlParser().parse("CREATE TABLE t " + DdlGenerator.list(elements.stream()));
+    }
+
+    private List<CheckDef> checks(TableDef table) {
+        return table.checks().stream()
+                .filter(check -> check.notNull() || includes(Property.CONSTRAINTS))
+                .toList();
+    }
+
+    private String valueClause(ColumnDef column) {
+        String value = DdlGenerator.valueSource(column);
+        if (value == null) {
+            return "";
+        }
+        if (column.isIdentity()) {
+            SequenceDef sequence = requireNonNull(ddl.catalog().sequenceOf(source, column.name()));
+            String options = DdlGenerator.sequenceOptions(sequence.options());
+            return includes(Property.IDENTITY) ? " " + value + (options.isEmpty() ? "" : " (" + options + ")") : "";
+        }
+        if (column.isGenerated()) {
+            return includes(Property.GENERATED) ? " " + value : "";
+        }
+        return includes(Property.DEFAULTS) ? DdlGenerator.defaultClause(value) : "";
+    }
+
+    /** Copies the indexes and comments to the new table. */
+    void complete(TableDef copy) {
+        for (ColumnDef column : source.columns()) {
+            copyComment(ObjectAddress.column(source, column.name()), ObjectAddress.column(copy, column.name()));
+        }
+        if (!(source instanceof TableDef table)) {
+            return;
+        }
+        for (CheckDef check : checks(table)) {
+            copyComment(
+                    ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), check.id()),
+                    requireNonNull(ddl.catalog().findPart(copy.id(), Namespace.CONSTRAINT, check.name())));
+        }
+        if (!includes(Property.INDEXES)) {
+            return;
+        }
+        if (table.hasPrimaryKey()) {
+            copyComment(ObjectAddress.index(table.primaryKeyIndex()), ObjectAddress.index(copy.primaryKeyIndex()));
+        }
+        for (IndexDef index : table.indexes()) {
+            if (!index.isReplacement() && !index.isOwnedByForeignKey()) {
+                copyComment(ObjectAddress.index(index), ObjectAddress.index(copyIndex(table, index, copy)));
+            }
+        }
+    }
+
+    private IndexDef copyIndex(TableDef table, IndexDef index, TableDef copy) {
+        int offset = copy.ordinalOf(table.columns().get(0).name());
+        IndexShape shape = index.shape()
+                .withOrdinals(ordinal -> ordinal + offset)
+                .withUses(index.shape().uses().stream()
+                        .map(used -> used.kind() == ObjectKind.COLUMN && used.id() == 0
+                                ? ObjectAddress.of(
+                                        ObjectKind.COLUMN,
+                                        0,
+                                        copy.columnNumber(table.ordinalOfNumber(used.part()) + offset))
+                                : used)
+                        .toList());
+        String name = new ConstraintNames(copy.name(), ddl.catalog())
+                .generate(
+                        ConstraintNames.distinct(
+                                PgRelation.of(table, index).columns().stream().map(ColumnDef::name)),
+                        index.constraint() ? "key" : "idx");
+        return ddl.schema()
+                .indexes()
+                .createIndex(
+                        ddl.current(copy),
+                        new IndexSpec(name, shape, index.constraint(), Collections.emptySortedMap()));
+    }
+
+    private void copyComment(ObjectAddress from, ObjectAddress to) {
+        String text = ddl.catalog().comment(from);
+        if (text != null && includes(Property.COMMENTS)) {
+            ddl.schema().setComment(to, text);
+        }
+    }
+}
