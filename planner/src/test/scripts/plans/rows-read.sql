@@ -133,6 +133,28 @@ CREATE INDEX ON item (at);
 /* 1 */ SELECT max(id) FROM orders WHERE paid = <<true|false>>;
 /* 0 */ SELECT count(id) FROM orders;
 /* 6000 */ SELECT count(shipped) FROM orders;
+/* 10 */ SELECT note FROM orders WHERE status IN ('void', 'done') ORDER BY status, created DESC, id DESC LIMIT 10;
+/* 20 */ SELECT note FROM orders ORDER BY status DESC, created, id LIMIT <<10>> OFFSET <<10>>;
+/* 32 */ SELECT note FROM orders WHERE status IN ('open', 'void') AND (created < <<'2024-01-02'>> OR created > '2024-01-04')
+    ORDER BY status, created DESC, id DESC LIMIT 12;
+/* 32 */ SELECT state FROM item WHERE (kind, number) > (<<0>>, <<2990>>) ORDER BY kind, number DESC LIMIT 10;
+/* 4 */ SELECT DISTINCT ON (status) note FROM orders ORDER BY status, created DESC, id DESC;
+/* 2 */ SELECT min(id), count(*), max(created) FROM orders;
+
+-- Nested conditions
+
+/* 20 */ SELECT note FROM orders WHERE created NOT BETWEEN <<'2024-01-01 00:05'>> AND <<'2024-01-05 03:55'>>;
+/* 12 */ SELECT note FROM orders WHERE NOT (id > <<9>> OR customer = 3);
+/* 12 */ SELECT note FROM orders WHERE <<7>> IN (id, customer);
+/* 12 */ SELECT note FROM orders WHERE (customer = 7) IS TRUE AND (id > 9) = <<true|false|NULL>>;
+/* 12 */ SELECT note FROM orders o WHERE EXISTS (SELECT FROM item WHERE number = o.id AND kind = 1 AND number < 9) = <<true>>;
+/* 0 */ SELECT note FROM orders WHERE false;
+/* 1 */ SELECT note, rank FROM orders LEFT JOIN item ON <<1>> = 0 WHERE id = 7;
+/* 32 */ SELECT count(*) FROM (SELECT FROM (SELECT 'o' AS k FROM orders UNION ALL SELECT 'i' FROM item) u
+    WHERE k = <<'i'|'o'>> LIMIT 5) s;
+/* 12 */ SELECT note FROM orders WHERE customer = 7 AND due > ALL (SELECT due FROM orders WHERE due < <<'2022-01-01'>>);
+/* 12 */ SELECT note FROM orders WHERE customer = 7 AND shipped <= ALL (SELECT shipped FROM orders);
+/* 3001 */ SELECT count(*) FROM item i WHERE EXISTS (SELECT FROM orders WHERE customer > i.number);
 
 -- Several searches
 

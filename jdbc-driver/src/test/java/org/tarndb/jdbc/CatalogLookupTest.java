@@ -101,6 +101,8 @@ class CatalogLookupTest {
             strings = {
                 "SELECT indexdef FROM pg_indexes WHERE tablename = 'child'",
                 "SELECT oid FROM pg_class WHERE relname ~ '^(child)$' COLLATE pg_catalog.default",
+                "SELECT indexrelid FROM pg_index WHERE indrelid::regclass = 'child'::regclass",
+                "SELECT conname FROM pg_constraint WHERE conrelid::regclass IN ('child', 'parent')",
                 "SELECT oid FROM pg_class WHERE relname LIKE 'child_c%'",
                 "SELECT oid FROM pg_class WHERE relname = ANY (ARRAY['child', 'child', 'parent'])",
                 "SELECT attname, typname FROM pg_attribute a JOIN pg_type t ON t.oid = atttypid LEFT JOIN pg_attrdef"

@@ -55,7 +55,7 @@ public record InSet(Expr operand, List<Expr> items) implements Expr {
         return new InSetEvaluator(in, commonType);
     }
 
-    private static Expr toDisjunction(InSet in) {
+    public static Expr toDisjunction(InSet in) {
         List<Expr> comparisons = in.items().stream()
                 .map(item -> (Expr) Call.of(Intrinsic.EQUAL, SqlType.BOOLEAN, in.operand(), item))
                 .toList();

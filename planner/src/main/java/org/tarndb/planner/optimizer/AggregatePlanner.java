@@ -8,12 +8,15 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OpaqueAggregate;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
+import org.tarndb.planner.exec.join.JoinKind;
+import org.tarndb.planner.exec.join.NestedLoopJoin;
 import org.tarndb.planner.exec.scan.CountRows;
 import org.tarndb.planner.exec.setop.SetKind;
 import org.tarndb.planner.exec.setop.SetOperation;
@@ -44,7 +47,9 @@ final class AggregatePlanner {
 
     Candidate plan(Aggregate aggregate, RequiredProperties required) {
         boolean ordered = !required.hasOrder() || isUngrouped(aggregate);
-        Candidate count = countRows(aggregate);
+        List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
+        Candidate count =
+                isUngrouped(aggregate) && calls.size() == 1 ? countRows(aggregate.getInput(), calls.get(0)) : null;
         if (count != null) {
             return count;
         }
@@ -57,7 +62,9 @@ final class AggregatePlanner {
                     ? best
                     : JoinPlanner.cheapest(List.of(best, hashAggregate(aggregate, firstRows, ordered)), required);
         }
-        Candidate minMaxByIndex = minMaxByIndex(aggregate);
+        Candidate minMaxByIndex = calls.stream().allMatch(AggregatePlanner::isMinOrMax)
+                ? minMaxByIndex(aggregate)
+                : countWithMinMax(aggregate.getInput(), calls);
         // A full scan is cheaper only while the table is tiny.
         boolean scansAll = isWholeTable(aggregate.getInput());
         return minMaxByIndex != null && (scansAll || minMaxByIndex.cost() < allRows.cost()) ? minMaxByIndex : allRows;
@@ -148,12 +155,27 @@ final class AggregatePlanner {
                 plan, input.cost() + input.rows() * perRow + plan.estimatedRows() * Cost.HASH_INSERT, ordered);
     }
 
-    private static @Nullable Candidate countRows(Aggregate aggregate) {
-        if (!isUngrouped(aggregate) || aggregate.getAggCallList().size() != 1) {
+    /** Plans a count of a whole table beside MIN and MAX of indexed columns. Returns null for other calls. */
+    private @Nullable Candidate countWithMinMax(RelNode input, List<AggregateCall> calls) {
+        List<AggregateCall> extremes =
+                calls.stream().filter(AggregatePlanner::isMinOrMax).toList();
+        int position =
+                (int) calls.stream().takeWhile(AggregatePlanner::isMinOrMax).count();
+        Candidate count = extremes.size() == calls.size() - 1 ? countRows(input, calls.get(position)) : null;
+        Candidate others =
+                count == null ? null : minMaxByIndex((Aggregate) Rels.aggregate(input, ImmutableBitSet.of(), extremes));
+        if (count == null || others == null) {
             return null;
         }
-        AggregateCall call = OpaqueAggregate.calls(aggregate).get(0);
-        RelNode input = aggregate.getInput();
+        List<Integer> columns =
+                new ArrayList<>(ImmutableBitSet.range(extremes.size()).asList());
+        columns.add(position, extremes.size());
+        Plan both = NestedLoopJoin.of(others.plan(), count.plan(), JoinKind.INNER, null, 1);
+        return new Candidate(ProjectFilterPlanner.selectColumns(both, columns), others.cost() + count.cost(), true);
+    }
+
+    private static @Nullable Candidate countRows(RelNode rows, AggregateCall call) {
+        RelNode input = rows;
         int column =
                 call.function() == AggregateFunction.COUNT ? call.arguments().get(0) : -1;
         boolean countsConstant = column >= 0
@@ -189,12 +211,12 @@ final class AggregatePlanner {
 
     /**
      * Plans each MIN or MAX as {@code ORDER BY x LIMIT 1} over non-NULL values, and aggregates the resulting rows.
-     * Returns null if there is another call, or if one would need a sort.
+     * Returns null if one would need a sort.
      */
     private @Nullable Candidate minMaxByIndex(Aggregate aggregate) {
         RelNode input = aggregate.getInput();
         List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
-        if (calls.isEmpty() || !Rels.isRepeatable(input) || !calls.stream().allMatch(AggregatePlanner::isMinOrMax)) {
+        if (calls.isEmpty() || !Rels.isRepeatable(input)) {
             return null;
         }
         List<Plan> extremes = new ArrayList<>();

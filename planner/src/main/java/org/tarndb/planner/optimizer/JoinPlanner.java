@@ -9,7 +9,9 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
@@ -19,11 +21,14 @@ import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.Decorrelator;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -100,7 +105,37 @@ final class JoinPlanner {
                 && isWorthSearching(request, true, planner.estimator().rows(join.getRight()), candidates)) {
             candidates.add(planner.plan(joinDistinct(request), required));
         }
+        RelNode extreme = kind == JoinKind.SEMI || kind == JoinKind.ANTI ? joinExtreme(join) : null;
+        if (extreme != null) {
+            candidates.add(planner.plan(extreme, required));
+        }
         return cheapest(candidates, required);
+    }
+
+    /**
+     * Rewrites a semi or anti join on one inequality, such as that of {@code > ALL}, to test only the right row that is
+     * most likely to match. Returns null for other joins.
+     */
+    private static @Nullable RelNode joinExtreme(Join join) {
+        boolean nullMatches = join.getCondition().isA(SqlKind.IS_NOT_FALSE);
+        RexNode test =
+                nullMatches ? ((RexCall) join.getCondition()).getOperands().get(0) : join.getCondition();
+        boolean less = test.isA(SqlKind.LESS_THAN) || test.isA(SqlKind.LESS_THAN_OR_EQUAL);
+        int width = Rels.width(join.getLeft());
+        if (!(less || test.isA(SqlKind.GREATER_THAN) || test.isA(SqlKind.GREATER_THAN_OR_EQUAL))
+                || !(Rexes.toExpr(((RexCall) test).getOperands().get(0)) instanceof ColumnRef a)
+                || !(Rexes.toExpr(((RexCall) test).getOperands().get(1)) instanceof ColumnRef b)
+                || (a.index() < width) == (b.index() < width)
+                || a.type().kind() == TypeKind.ROW
+                || !new ColumnFacts.Equality(a.index(), a.type(), b.index(), b.type()).isTransitive()
+                || ColumnFacts.isUnique(join.getRight(), ImmutableBitSet.of())
+                || !Rels.isRepeatable(join.getRight())
+                || Rels.contains(join.getRight(), Rels::canFail)) {
+            return null;
+        }
+        SortKey order = new SortKey(Math.max(a.index(), b.index()) - width, less == (a.index() < width), nullMatches);
+        RelNode first = Rels.sort(join.getRight(), List.of(order), null, new Literal(SqlType.BIGINT, 1L));
+        return Rels.join(join.getLeft(), first, join.getCondition(), join.getJoinType());
     }
 
     /** IS NULL does not show whether a comparison of rows is NULL. */

@@ -64,9 +64,16 @@ final class OrderMatcher {
             boolean movesNulls =
                     mayBeNull(part) && next.nullsFirst() != (columns.get(part).nullsFirst() ^ backward);
             if (result == null && (!movesNulls || part <= access.listedParts())) {
-                result = new ScanOrder(backward, movesNulls ? part : ignoredParts, movesNulls, 0);
-            } else if (result == null || movesNulls || backward != result.descending()) {
+                result = new ScanOrder(backward, movesNulls ? part : ignoredParts, movesNulls, 0, 0);
+            } else if (result == null || movesNulls) {
                 return null;
+            } else if (backward != result.descending()) {
+                IndexDef index = access.index();
+                if (!result.isPlain()
+                        || (index != null && part > index.columns().size())) {
+                    return null;
+                }
+                result = new ScanOrder(backward, 0, false, 0, part);
             }
             settled.add(next.column());
         }

@@ -67,6 +67,9 @@ final class ScanPlanner {
     /** The number of cursors that a scan may keep open. */
     private static final double MAX_MERGED = 1000;
 
+    /** Sorting smaller groups is faster than seeking to the other end of each. */
+    private static final double MIN_REVERSED_GROUP_ROWS = 20;
+
     /** Each branch of an OR tests all earlier ones. */
     private static final int MAX_BRANCHES = 16;
 
@@ -228,9 +231,12 @@ final class ScanPlanner {
         ScanOrder order = new OrderMatcher(
                         access, terms(request.source), conditions.fixedTerms(), request.required.order())
                 .match();
+        if (order != null && order.reversedParts() > 0 && groupRows(access, order) < MIN_REVERSED_GROUP_ROWS) {
+            order = null;
+        }
         boolean narrows =
                 index == null || access.isBounded() || !index.coversAllRows() || entryCost(request, access) < 1;
-        if (narrows && (order == null || order.merges())) {
+        if (narrows && (order == null || !order.isPlain())) {
             addPath(request, access, null, resultRows, paths);
         }
         if (order != null
@@ -238,6 +244,10 @@ final class ScanPlanner {
                 && keys.prefixes(access, order.ignoredParts()) <= MAX_MERGED) {
             addPath(request, access, order, resultRows, paths);
         }
+    }
+
+    private double groupRows(KeyAccess access, ScanOrder order) {
+        return statistics.rowsPerValue(access.table(), access.index(), order.reversedParts());
     }
 
     /** Adds the path for a search. {@code order} is null if the path does not provide the required order. */
@@ -268,7 +278,8 @@ final class ScanPlanner {
         double perRow = (access.isBounded() ? 1 : entryCost(request, access))
                 + (fetches ? Cost.FETCH * random : 0)
                 + (filter == null ? 0 : Cost.EVALUATE)
-                + (direction.merges() ? Cost.HASH_PROBE : 0);
+                + (direction.merges() ? Cost.HASH_PROBE : 0)
+                + (direction.reversedParts() > 0 ? SKIP_COST / 2 * random / groupRows(access, direction) : 0);
         double seek = access.isSkipScan() ? SKIP_COST : Cost.SEEK;
         double startup = keys.seeks(access) * seek * random;
         double cost = startup + (index == null && access.isUniqueLookup() ? 0 : read * perRow);

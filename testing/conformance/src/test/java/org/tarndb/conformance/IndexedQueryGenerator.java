@@ -81,6 +81,10 @@ final class IndexedQueryGenerator extends QueryGenerator {
             "<search> OR <search>",
             "@.k = <k> OR @.[id|u] = <k>[| OR @.<x> = <v>| OR @.<x> IS NULL]",
             "<search> AND <search>",
+            "NOT (<search> [AND|OR] <search>)",
+            "<search> [IS TRUE|IS FALSE|= TRUE|= FALSE|= (<divisor> > 1)]",
+            "@.<x> NOT BETWEEN <v> AND <v>",
+            "<k> IN (@.id, @.[k|u])",
             "NOT <search>");
 
     /** Conditions that fail if they are evaluated for rows that their guards exclude. */
@@ -127,6 +131,8 @@ final class IndexedQueryGenerator extends QueryGenerator {
                     + "[| AND y.i <c> ^.i| AND y.b| AND y.id IS NULL])",
             "[|NOT ]EXISTS (SELECT 1 FROM <table> y [|LEFT |RIGHT ]JOIN <table> @ ON y.id = @.k AND <on> WHERE y.k = ^.[k|id])",
             "^.[id|k|u] [IN|IN|NOT IN|= ANY|> ALL] (SELECT @.[id|k|u] FROM <source> @ WHERE [<search>|<search>|<on>])",
+            "^.<x> [<|<=|>|>=] [ALL|ALL|ANY] (SELECT @.<x> FROM <source> @[| WHERE <search>])",
+            "[|NOT ]EXISTS (SELECT 1 FROM <table> @ WHERE @.<x> [<|<=|>|>=] ^.<x>)[|| = TRUE| IS FALSE]",
             "^.[id|k] IN (SELECT @.k FROM <table> @ ORDER BY @.<x>[| DESC], @.id LIMIT <limit>)",
             "(^.k, ^.i) [IN|NOT IN] (SELECT @.k, @.i FROM <source> @ WHERE <search>)",
             "^.<x> <c> (SELECT [min|max](@.<x>) FROM <source> @ WHERE [<on>|<search>])",
@@ -175,7 +181,8 @@ final class IndexedQueryGenerator extends QueryGenerator {
             "(@.id = <k> OR @.k IN (SELECT y.[id|k] FROM <table> y WHERE y.k = <k>))",
             "[@.<p> = coalesce(<pv>, @.<p>)|NOT (@.<p> <c> <pv>)|CASE WHEN <divisor> > 1 THEN @.<p> = <pv> ELSE @.b END]");
 
-    private static final String KEY_ORDER = " ORDER BY [1, 2, 3|1 DESC, 2 DESC, 3 DESC|1<dir>, 2<dir>, 3<dir>]";
+    private static final String KEY_ORDER =
+            " ORDER BY [1, 2, 3|1 DESC, 2 DESC, 3 DESC|1, 2 DESC, 3 DESC|1 DESC, 2, 3|1<dir>, 2<dir>, 3<dir>]";
 
     /** Queries that one index can answer, often in the order of its keys. */
     private static final List<String> KEY_QUERIES = List.of(
@@ -191,7 +198,7 @@ final class IndexedQueryGenerator extends QueryGenerator {
                     + " ORDER BY 1<dir>[| <page>]",
             "SELECT @.<p>, @.<q>, sum(@.k) FROM <indexed> @[| WHERE <key>] GROUP BY [1, 2|2, 1]" + KEY_ORDER
                     + " <page>",
-            "SELECT [min|max](@.<[p|q]>)[|, max(@.<q>)|, min(@.id)] FROM <indexed> @[| WHERE <key>| WHERE <key>]",
+            "SELECT [min|max](@.<[p|q]>)[|, max(@.<q>)|, min(@.id)|, count(*), max(@.id)] FROM <indexed> @[| WHERE <key>| WHERE <key>]",
             "SELECT count([*|@.<p>|@.id|DISTINCT @.<p>]) FROM <indexed> @[| WHERE <key>]",
             "SELECT @.<p> FROM <indexed> @[| WHERE <key>] ORDER BY 1<dir> FETCH FIRST 3 ROWS WITH TIES",
             "SELECT @.<p>, @.<q>, [rank()|count(*)|sum(@.k)] OVER ([PARTITION BY @.<p> ORDER BY @.<q>|ORDER BY @.<p>]<dir>)"
@@ -323,7 +330,7 @@ final class IndexedQueryGenerator extends QueryGenerator {
             String template = pick(
                     " [|LEFT ]JOIN <source> @ ON <on>",
                     " [|LEFT ]JOIN <source> @ ON <on>",
-                    " [|LEFT |LEFT |RIGHT ]JOIN <source> @ ON <on>[| AND <search>| AND ^.b| AND ^.i IS NULL]",
+                    " [|LEFT |LEFT |RIGHT ]JOIN <source> @ ON <on>[| AND <search>| AND <divisor> > 0| AND ^.b| AND ^.i IS NULL]",
                     " [|LEFT |RIGHT |FULL ]JOIN <source> @ ON @.[id|k|u] = ^.[id|k]",
                     " [|LEFT ]JOIN (<table> @ [|LEFT ]JOIN <table> @j ON @j.id = @.k) ON <on>[| AND @j.b| AND @j.i IS NULL]",
                     " [|LEFT ]JOIN LATERAL (SELECT * FROM <table> @ WHERE <on> ORDER BY <x><dir>, id LIMIT 2) @ ON TRUE");

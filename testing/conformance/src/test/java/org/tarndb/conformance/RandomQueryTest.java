@@ -40,7 +40,7 @@ class RandomQueryTest {
 
     private static final Path OUTPUT = Path.of("target", "random-queries");
     private static final Pattern OPERATOR = Pattern.compile(
-            "^ *\\w+( [A-Z_]{4,}\\b)?|\\b(descending|presorted|except|on error|first of each|each|or|merged|nulls moved)\\b");
+            "^ *\\w+( [A-Z_]{4,}\\b)?|\\b(descending|presorted|except|on error|first of each|each|or|merged|reversed|nulls moved)\\b");
     private static final Map<String, Integer> COUNTS = new TreeMap<>();
 
     private final List<String> failures = new ArrayList<>();

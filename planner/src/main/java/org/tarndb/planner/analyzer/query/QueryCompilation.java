@@ -251,8 +251,11 @@ public final class QueryCompilation implements QueryPlanner {
         Cancellation cancellation = context.cancellation();
         TableStatistics statistics = newStatistics();
         LogicalRules rules = new LogicalRules(cancellation);
-        RelNode rel = rules.apply(new ConstantConditions(sources.guards()).apply(inline(query)));
-        RelNode simplified = JoinDisjunctions.apply(OuterJoins.reduce(Decorrelator.unnestExists(rel)));
+        ConstantConditions constants = new ConstantConditions(sources.guards());
+        RelNode rel = rules.apply(constants.apply(inline(query)));
+        // A condition that has moved into a branch of a union may now compare constants.
+        RelNode decided = Rels.hasUnion(rel) ? constants.apply(rel) : rel;
+        RelNode simplified = JoinDisjunctions.apply(OuterJoins.reduce(Decorrelator.unnestExists(decided)));
         rel = simplified == rel ? rel : rules.apply(simplified);
         rel = new JoinOrder(new RowEstimator(statistics), cancellation).apply(rel);
         rel = rules.apply(ColumnPruner.prune(rel));

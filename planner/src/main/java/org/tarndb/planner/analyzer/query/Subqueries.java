@@ -161,11 +161,12 @@ final class Subqueries {
      * Returns null unless every operand can use an index.
      */
     private @Nullable RelNode union(RelNode input, Expr conjunct) {
+        // Copying an input that has been copied before could make the query grow exponentially.
         if (!(conjunct instanceof Logical or)
                 || or.operands().size() > MAX_BRANCHES
                 || Exprs.isVolatile(or)
                 || !Rels.isRepeatable(input)
-                || hasUnion(input)) {
+                || Rels.hasUnion(input)) {
             return null;
         }
         RowEstimator estimator = new RowEstimator(compilation.newStatistics());
@@ -183,11 +184,6 @@ final class Subqueries {
             remaining = Rels.filter(remaining, Call.of(Intrinsic.IS_NOT_TRUE, SqlType.BOOLEAN, operand));
         }
         return LogicalUnion.create(branches, true);
-    }
-
-    /** Copying an input that has been copied before could make the query grow exponentially. */
-    private static boolean hasUnion(RelNode rel) {
-        return rel instanceof LogicalUnion || rel.getInputs().stream().anyMatch(Subqueries::hasUnion);
     }
 
     /** Returns whether a condition restricts an indexed column to constants or to the rows of a subquery. */

@@ -103,14 +103,11 @@ public final class KeyRanges {
                 }
                 List<KeyRange> inside = new ArrayList<>();
                 for (int i = first; i < ranges.size(); i++) {
-                    KeyRange range = ranges.get(i);
-                    byte[] from =
-                            range.from() == null || precedes(range.from(), whole.from()) ? whole.from() : range.from();
-                    if (!precedes(from, whole.to())) {
+                    KeyRange common = intersect(ranges.get(i), whole);
+                    if (common == null) {
                         break;
                     }
-                    inside.add(new KeyRange(
-                            from, true, precedes(range.to(), whole.to()) ? range.to() : whole.to(), false));
+                    inside.add(common);
                 }
                 sections.add(new MergedCursor.Section(prefix.length, order.descending() ? reversed(inside) : inside));
             }
@@ -128,6 +125,13 @@ public final class KeyRanges {
         return number < codec.parts()
                 ? codec.part(number)
                 : Objects.requireNonNull(view).table().keyCodec().part(number - codec.parts());
+    }
+
+    /** Returns the part of a range that has a prefix, or null if there is none. */
+    static @Nullable KeyRange intersect(KeyRange range, KeyRange prefix) {
+        byte[] from = range.from() == null || precedes(range.from(), prefix.from()) ? prefix.from() : range.from();
+        byte[] to = precedes(range.to(), prefix.to()) ? range.to() : prefix.to();
+        return precedes(from, to) ? new KeyRange(from, true, to, false) : null;
     }
 
     private static List<KeyRange> subtract(List<KeyRange> ranges, KeyRange hole) {

@@ -49,12 +49,12 @@ final class ScanOperator implements Operator {
 
     ScanOperator(
             ExecutionContext context,
-            List<KeyRange> ranges,
+            Iterator<KeyRange> ranges,
             Function<KeyRange, RowCursor> cursors,
             ScanDecoder decoder,
             @Nullable CompiledExpr filter) {
         this.context = context;
-        this.ranges = ranges.iterator();
+        this.ranges = ranges;
         this.cursors = cursors;
         this.decoder = decoder;
         this.goal = context.rowGoal();

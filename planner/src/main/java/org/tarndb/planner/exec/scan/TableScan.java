@@ -47,7 +47,7 @@ public record TableScan(
 
     /** Returns the same scan, but only of the first key with each value of some leading key parts. */
     public TableScan withGroupParts(int parts, double rows) {
-        ScanOrder loose = new ScanOrder(order.descending(), 0, false, parts);
+        ScanOrder loose = new ScanOrder(order.descending(), 0, false, parts, order.reversedParts());
         return new TableScan(table, index, indexOnly, columns, bounds, loose, filter, rows);
     }
 
@@ -89,7 +89,9 @@ public record TableScan(
         List<KeyRange> ranges = order.merges() ? List.of(KeyRange.all()) : keys.of(bounds);
         return new ScanOperator(
                 context,
-                order.descending() ? KeyRanges.reversed(ranges) : ranges,
+                order.reversedParts() > 0
+                        ? new GroupRanges(ranges, order.descending(), range -> nextGroup(view, range))
+                        : (order.descending() ? KeyRanges.reversed(ranges) : ranges).iterator(),
                 range -> order.merges()
                         ? withRows(view, merge(view, keys))
                         : order.groupParts() > 0
@@ -115,9 +117,20 @@ public record TableScan(
                 keys.sections(bounds, order), range -> open(view, range, true), order.descending(), order.movesNulls());
     }
 
+    private KeyCodec codec() {
+        return index == null ? table.keyCodec() : table.indexCodec(index);
+    }
+
+    /** Returns the keys that share their reversed parts with the first key of a range, or null if it has none. */
+    private @Nullable KeyRange nextGroup(TableView view, KeyRange range) {
+        RowCursor cursor = index == null
+                ? view.scan(range, !order.descending())
+                : view.scanEntries(index, range, !order.descending());
+        return cursor.next() ? KeyRange.prefix(codec().prefix(cursor.key(), order.reversedParts())) : null;
+    }
+
     /** Opens a loose index scan, which seeks to the next group after each key. */
     private RowCursor firstOfEachGroup(TableView view, KeyRange range) {
-        KeyCodec codec = index == null ? table.keyCodec() : table.indexCodec(index);
         return new RowCursor() {
             private RowCursor group = open(view, range, true);
             private boolean started;
@@ -125,7 +138,7 @@ public record TableScan(
             @Override
             public boolean next() {
                 if (started) {
-                    byte[] prefix = codec.prefix(key(), order.groupParts());
+                    byte[] prefix = codec().prefix(key(), order.groupParts());
                     byte[] next = KeyRange.successorOfPrefix(prefix);
                     KeyRange rest = order.descending()
                             ? new KeyRange(range.from(), true, prefix, false)

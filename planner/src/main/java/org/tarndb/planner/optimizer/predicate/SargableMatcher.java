@@ -61,6 +61,13 @@ final class SargableMatcher {
             Target operand = target(cast.operand());
             return operand == null ? null : new Target(operand.term, operand.type, cast.type());
         }
+        if (node instanceof Call call
+                && call.type().kind() == TypeKind.OID_ALIAS
+                && call.function().sqlName().equals(call.type().shortName())
+                && call.arguments().get(0).type().kind().isInteger()) { // A cast such as oid::regclass.
+            Target oid = target(call.arguments().get(0));
+            return oid == null ? null : new Target(oid.term, oid.type, call.type());
+        }
         return term == TableTerms.NONE ? null : new Target(term, terms.type(term), node.type());
     }
 
@@ -182,6 +189,9 @@ final class SargableMatcher {
         TypeKind from = value.type().kind();
         if (key == TypeKind.TIMESTAMP_WITH_TIME_ZONE && (from == TypeKind.DATE || from == TypeKind.TIMESTAMP)) {
             return new CastExpr(value, SqlType.TIMESTAMP_TZ);
+        }
+        if (key == TypeKind.OID_ALIAS && (from == key || from.isInteger())) {
+            return new CastExpr(value, SqlType.BIGINT);
         }
         if (key == TypeKind.TEXT && from == TypeKind.CHAR) {
             return new CastExpr(value, SqlType.TEXT);

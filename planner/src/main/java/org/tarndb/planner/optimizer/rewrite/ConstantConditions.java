@@ -12,15 +12,17 @@ import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.storage.type.SqlType;
 
 /**
  * The rewrite that decides the parts of a condition that do not depend on the row. For example, {@code ? IS NULL OR c =
- * ?} becomes either TRUE or {@code c = ?}, which can use an index.
+ * ?} becomes either TRUE or {@code c = ?}, which can use an index. It also removes wrappers such as {@code = TRUE}, and moves NOT inward.
  */
 public final class ConstantConditions {
     private final PlanGuards guards;
@@ -37,12 +39,15 @@ public final class ConstantConditions {
         }
         Expr before = Rexes.toExpr(rel instanceof Join join ? join.getCondition() : ((Filter) rel).getCondition());
         Expr after = condition(before);
-        if (after.equals(before)) {
+        boolean never = after.equals(Literal.FALSE);
+        if (after.equals(before) && !never) {
             return rel;
         }
-        boolean never = after.equals(Literal.FALSE);
         if (rel instanceof Join join) { // A join that has lost its keys would test every pair of rows.
-            return never ? rel : Rels.join(join.getLeft(), join.getRight(), after, join.getJoinType());
+            RelNode right = never && !join.getJoinType().generatesNullsOnLeft() && Rels.isRepeatable(join.getRight())
+                    ? Rels.limit(join.getRight(), 0)
+                    : join.getRight();
+            return Rels.join(join.getLeft(), right, never ? before : after, join.getJoinType());
         }
         return never ? Rels.limit(rel.getInput(0), 0) : Rels.filter(rel.getInput(0), after);
     }
@@ -54,7 +59,7 @@ public final class ConstantConditions {
             return constant ? Literal.TRUE : Literal.FALSE;
         }
         if (!(original instanceof Logical logical)) {
-            Expr chosen = chooseBranches(original);
+            Expr chosen = unwrap(chooseBranches(original));
             return chosen.equals(original) ? original : condition(chosen);
         }
         boolean and = logical.kind() == Logical.Kind.AND;
@@ -69,6 +74,45 @@ public final class ConstantConditions {
             }
         }
         return and ? Logical.and(operands) : Logical.or(operands);
+    }
+
+    /** Exposes a test that an index or a join could use, but that is nested in another one. */
+    private Expr unwrap(Expr condition) {
+        if (condition instanceof InSet in && !Exprs.usesColumns(in.operand()) && !Rels.canFail(in)) {
+            return InSet.toDisjunction(in);
+        }
+        if (!(condition instanceof Call call)
+                || call.arguments().isEmpty()
+                || !isTest(call.arguments().get(0))) {
+            return condition;
+        }
+        Expr test = call.arguments().get(0);
+        if (call.function() == Intrinsic.IS_TRUE || equalsConstant(call, true)) {
+            return test;
+        }
+        if (call.function() == Intrinsic.IS_FALSE || equalsConstant(call, false)) {
+            return Exprs.not(test);
+        }
+        if (call.function() == Intrinsic.NOT && test instanceof Logical logical && !Rels.canFail(test)) {
+            List<Expr> negated = logical.operands().stream().map(Exprs::not).toList();
+            return logical.kind() == Logical.Kind.AND ? Logical.or(negated) : Logical.and(negated);
+        }
+        return condition;
+    }
+
+    private static boolean isTest(Expr expr) {
+        return expr.type().equals(SqlType.BOOLEAN)
+                && (expr instanceof Logical
+                        || expr instanceof InSet
+                        || expr instanceof Subquery
+                        || (expr instanceof Call call && call.function() instanceof Intrinsic));
+    }
+
+    private boolean equalsConstant(Call call, boolean value) {
+        Expr last = call.arguments().get(call.arguments().size() - 1);
+        return call.function() == Intrinsic.EQUAL
+                && last.type().equals(SqlType.BOOLEAN)
+                && Boolean.TRUE.equals(guards.isTrue(value ? last : Exprs.not(last)));
     }
 
     /** Resolves CASE and COALESCE where a constant selects the branch, as in {@code c = coalesce(?, c)}. */

@@ -22,6 +22,7 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.RelFactories;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
@@ -323,6 +324,10 @@ public final class Rels {
     public static boolean contains(RelNode rel, Predicate<Expr> test) {
         return expressions(rel).stream().anyMatch(expr -> Exprs.contains(expr, test))
                 || rel.getInputs().stream().anyMatch(input -> contains(input, test));
+    }
+
+    public static boolean hasUnion(RelNode rel) {
+        return rel instanceof Union || rel.getInputs().stream().anyMatch(Rels::hasUnion);
     }
 
     /** Returns whether a relation is an aggregation without GROUP BY, which produces exactly one row. */

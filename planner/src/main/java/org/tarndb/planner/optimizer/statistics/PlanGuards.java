@@ -3,8 +3,10 @@ package org.tarndb.planner.optimizer.statistics;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -29,6 +31,7 @@ import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.view.ReadView;
@@ -45,6 +48,8 @@ public final class PlanGuards {
 
     /** Smaller counts are not distinguished. */
     private static final double MIN_COUNT = 8;
+
+    private static final double FEW_ROWS = 64;
 
     /** Further estimates go unguarded, which bounds the work for each execution. */
     private static final int MAX_ESTIMATES = 32;
@@ -69,10 +74,18 @@ public final class PlanGuards {
         private final double expected;
         private final Kind kind;
 
-        private Guard(Probe probe, double expected, Kind kind) {
+        /** The search whose rows are counted, or null. */
+        private final @Nullable KeyAccess search;
+
+        private Guard(Probe probe, double expected, Kind kind, @Nullable KeyAccess search) {
+            this.search = search;
             this.probe = probe;
             this.expected = expected;
             this.kind = kind;
+        }
+
+        private boolean countsKeysOf(TableScan scan) {
+            return search != null && search.table() == scan.table() && search.index() == scan.index();
         }
     }
 
@@ -96,9 +109,29 @@ public final class PlanGuards {
     /** Returns the guards that a finished plan needs. */
     public List<Guard> neededBy(@Nullable Plan plan) {
         boolean suitsAnyCount = plan != null && readsOnlyItsResult(plan, false);
+        Set<Guard> own = new HashSet<>();
+        boolean ignoresOtherPaths = suitsAnyCount || (plan != null && readsFewRows(plan, own));
         return guards.stream()
-                .filter(guard -> !(suitsAnyCount && guard.kind == Kind.ROWS))
+                .filter(guard -> guard.kind != Kind.ROWS || !ignoresOtherPaths || own.contains(guard))
                 .toList();
+    }
+
+    /**
+     * Returns whether a plan is so cheap that no other is worth looking for, as long as the guards of its own scans hold.
+     * Adds these guards to a set.
+     */
+    private boolean readsFewRows(Plan plan, Set<Guard> own) {
+        if (plan instanceof TableScan scan) {
+            List<Guard> counts =
+                    guards.stream().filter(guard -> guard.countsKeysOf(scan)).toList();
+            own.addAll(counts);
+            if (counts.isEmpty()
+                    ? scan.filter() != null
+                    : counts.stream().anyMatch(guard -> guard.expected > FEW_ROWS)) {
+                return false;
+            }
+        }
+        return plan.estimatedRows() <= FEW_ROWS && plan.inputs().stream().allMatch(input -> readsFewRows(input, own));
     }
 
     /** Returns whether no other plan could read fewer rows, or read them much faster, whatever the tables hold. */
@@ -174,7 +207,7 @@ public final class PlanGuards {
             double measured = measure(probe, view, ConstantContext.INSTANCE);
             if (Double.isNaN(measured)) {
                 measured = measure(probe, view, execution);
-                guards.add(0, new Guard(probe, measured, Kind.DECISION)); // These are cheaper than counts.
+                guards.add(0, new Guard(probe, measured, Kind.DECISION, null)); // These are cheaper than counts.
             }
             return measured;
         });
@@ -203,7 +236,7 @@ public final class PlanGuards {
             outcome = Double.isNaN(measured) ? fallback.getAsDouble() : measured;
             outcomes.put(key, outcome);
             if (varies && estimates++ < MAX_ESTIMATES) {
-                guards.add(new Guard(probe, outcome, kind));
+                guards.add(new Guard(probe, outcome, kind, key instanceof KeyAccess search ? search : null));
             }
         }
         return outcome;
