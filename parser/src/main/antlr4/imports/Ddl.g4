@@ -50,6 +50,29 @@ alterDomain
         | VALIDATE CONSTRAINT identifier)
     ;
 
+createCompositeType
+    : CREATE TYPE qualifiedName AS LPAREN (attribute (COMMA attribute)*)? RPAREN
+    ;
+
+attribute
+    : identifier typeName collation?
+    ;
+
+alterCompositeType
+    : ALTER TYPE qualifiedName (attributeAction (COMMA attributeAction)* | renameAttribute)
+    ;
+
+// CASCADE concerns typed tables, except in DROP.
+attributeAction
+    : ADD ATTRIBUTE attribute dropBehavior?                                            # addAttribute
+    | DROP ATTRIBUTE ifExists? identifier dropBehavior?                                # dropAttribute
+    | ALTER ATTRIBUTE identifier (SET DATA)? TYPE typeName collation? dropBehavior?    # alterAttribute
+    ;
+
+renameAttribute
+    : RENAME ATTRIBUTE identifier TO identifier dropBehavior?
+    ;
+
 createEnum
     : CREATE TYPE qualifiedName AS ENUM LPAREN (STRING (COMMA STRING)*)? RPAREN
     ;

@@ -33,7 +33,6 @@ final class UnsupportedFeatures {
             new Feature("(NOTIFY|PREPARE TRANSACTION|SECURITY LABEL)", "$1"),
             new Feature("(IMPORT FOREIGN SCHEMA|REFRESH MATERIALIZED VIEW|COMMIT PREPARED|ROLLBACK PREPARED)", "$1"),
             new Feature("(SET TRANSACTION SNAPSHOT|REINDEX (?:DATABASE|SCHEMA))", "$1"),
-            new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS \\(", "a composite type"),
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ (TO|FROM)", "role membership"),
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ \\(", "a column privilege"),
             new Feature(

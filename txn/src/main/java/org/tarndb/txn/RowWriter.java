@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import org.tarndb.storage.catalog.TypeDef;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -409,7 +410,7 @@ public final class RowWriter {
         TableDef current = statement.currentTable(planned);
         for (int i = 0; current != planned && i < planned.columns().size(); i++) {
             SqlType type = planned.columns().get(i).type();
-            Object value = type.baseType().kind() == TypeKind.ENUM ? read(current, row, i) : null;
+            Object value = TypeDef.usedBy(List.of(type)).isEmpty() ? null : read(current, row, i);
             try {
                 if (value != null) {
                     type.format(value, ZoneOffset.UTC);
@@ -417,7 +418,7 @@ public final class RowWriter {
             } catch (TarnException e) {
                 throw statement.restartOr(new TarnException(
                         ErrorCode.OBJECT_IN_USE,
-                        "enum " + type.baseType() + " was altered while a statement was using it"));
+                        "type " + type.baseType() + " was altered while a statement was using it"));
             }
         }
     }

@@ -30,6 +30,8 @@ statement
     | alterSequence
     | createDomain
     | alterDomain
+    | createCompositeType
+    | alterCompositeType
     | createEnum
     | addEnumValue
     | renameEnumValue

@@ -1,5 +1,6 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.ast.statement.AlterCompositeType;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.parser.ast.Identifier;
@@ -166,6 +167,45 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
 
     @Override
     public AlterTableAction visitRenameColumn(TarnParser.RenameColumnContext context) {
+        return new AlterTableAction.RenameColumn(
+                name(context.identifier(0)), name(context.identifier(1)), source.position(context));
+    }
+
+    AlterCompositeType alterType(TarnParser.AlterCompositeTypeContext context) {
+        return new AlterCompositeType(
+                builders.names.qualified(context.qualifiedName()),
+                context.renameAttribute() != null
+                        ? List.of(visit(context.renameAttribute()))
+                        : context.attributeAction().stream().map(this::visit).toList(),
+                source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitAddAttribute(TarnParser.AddAttributeContext context) {
+        return new AlterTableAction.AddColumn(
+                ColumnBuilder.attribute(builders, context.attribute()), false, source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitDropAttribute(TarnParser.DropAttributeContext context) {
+        return new AlterTableAction.DropColumn(
+                name(context.identifier()),
+                context.ifExists() != null,
+                StatementBuilder.behavior(context.dropBehavior()),
+                source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitAlterAttribute(TarnParser.AlterAttributeContext context) {
+        return new AlterTableAction.SetDataType(
+                name(context.identifier()),
+                builders.types.type(context.typeName(), context.collation()),
+                null,
+                source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitRenameAttribute(TarnParser.RenameAttributeContext context) {
         return new AlterTableAction.RenameColumn(
                 name(context.identifier(0)), name(context.identifier(1)), source.position(context));
     }

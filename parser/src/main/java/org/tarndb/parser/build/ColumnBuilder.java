@@ -62,6 +62,19 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
                 builders.source.position(context));
     }
 
+    static ColumnDefinition attribute(AstBuilder builders, TarnParser.AttributeContext context) {
+        return new ColumnDefinition(
+                builders.names.identifier(context.identifier()),
+                builders.types.type(context.typeName(), context.collation()),
+                null,
+                Nullability.UNSPECIFIED,
+                null,
+                null,
+                false,
+                List.of(),
+                builders.source.position(context));
+    }
+
     @Override
     public @Nullable Void visitDefaultOption(TarnParser.DefaultOptionContext context) {
         rejectDuplicate(defaultValue == null, context, "DEFAULT");

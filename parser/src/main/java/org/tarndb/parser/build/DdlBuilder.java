@@ -1,5 +1,6 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.ast.statement.CreateCompositeType;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -238,6 +239,19 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.identifier().stream().map(builders.names::identifier).toList(),
                 builders.expressions.optional(context.expression()),
                 source.position(context));
+    }
+
+    @Override
+    public Statement visitCreateCompositeType(TarnParser.CreateCompositeTypeContext context) {
+        return new CreateCompositeType(
+                name(context.qualifiedName()),
+                context.attribute().stream().map(attribute -> ColumnBuilder.attribute(builders, attribute)).toList(),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitAlterCompositeType(TarnParser.AlterCompositeTypeContext context) {
+        return builders.alterTable.alterType(context);
     }
 
     @Override

@@ -44,22 +44,7 @@ public final class TypeMapping {
     private TypeMapping() {}
 
     public static RelDataType toCalcite(SqlType type) {
-        return type.kind() == TypeKind.BOOLEAN ? BOOLEAN : OPAQUE.get(identity(type), unused -> new OpaqueType(type));
-    }
-
-    /** Returns a cache key. Enum types are equal by ID, but their labels differ between catalog versions and databases. */
-    private static Object identity(SqlType type) {
-        return switch (type.kind()) {
-            case ENUM -> List.of(type, type.enumDef());
-            case ARRAY -> List.of(type, identity(type.element()));
-            case ROW ->
-                List.of(
-                        type,
-                        type.fields().stream()
-                                .map(field -> identity(field.type()))
-                                .toList());
-            default -> type;
-        };
+        return type.kind() == TypeKind.BOOLEAN ? BOOLEAN : OPAQUE.get(type.version(), unused -> new OpaqueType(type));
     }
 
     public static SqlType fromCalcite(RelDataType type) {

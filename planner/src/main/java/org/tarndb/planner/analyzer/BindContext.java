@@ -78,7 +78,7 @@ public final class BindContext {
         this.allowsParameters = parameters != null;
         this.parameters = parameters == null ? new ParameterTypes(List.of()) : parameters;
         this.cancellation = cancellation;
-        this.coercer = new Coercer(this.parameters);
+        this.coercer = new Coercer(this);
     }
 
     /** Creates the context for an expression that has no parameters. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.ObjectAddress;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -33,13 +34,20 @@ import org.tarndb.storage.type.TypeKind;
 public final class Coercer {
     private static final List<String> RELATIVE_DAYS = List.of("yesterday", "today", "tomorrow");
 
+    private final BindContext context;
     private final ParameterTypes parameters;
     private final IdentityHashMap<Object, SqlType> literalTypes = new IdentityHashMap<>(0);
     private final IdentityHashMap<Object, String> fixedLiterals = new IdentityHashMap<>(0);
     private @Nullable EvaluationContext definingStatement;
 
-    Coercer(ParameterTypes parameters) {
-        this.parameters = parameters;
+    Coercer(BindContext context) {
+        this.context = context;
+        this.parameters = context.parameters();
+    }
+
+    /** Returns the named row types and their fields that the bound SQL relies on. */
+    public List<ObjectAddress> rowTypeUses() {
+        return context.references().rowTypeUses();
     }
 
     public static boolean isUnknown(Expr expr) {
@@ -51,6 +59,17 @@ public final class Coercer {
         if (expr.type().equals(type)) {
             return expr;
         }
+        Expr converted = convert(expr, type);
+        if (type.baseType().compositeDef() == null || (expr instanceof Literal literal && literal.value() == null)) {
+            return converted;
+        }
+        if (expr instanceof Literal || expr.type().baseType().kind() == TypeKind.ROW) {
+            context.references().addConstructor(type);
+        }
+        return DomainBinder.checkFields(converted, context);
+    }
+
+    private Expr convert(Expr expr, SqlType type) {
         if (type.kind() == TypeKind.OID_ALIAS) {
             return Call.of(
                     type.shortName(), coerce(expr, expr.type().kind().isInteger() ? SqlType.BIGINT : SqlType.TEXT));
@@ -195,6 +214,9 @@ public final class Coercer {
 
     /** Checks that a value can be stored in a column. The value is converted to the column's type during execution. */
     public Expr assign(Expr expr, ColumnDef target, Node node) {
+        if (expr.type().kind() == TypeKind.ROW && expr.type().isPseudoType() && target.type().compositeDef() != null) {
+            StatementErrors.locate(node, () -> requireFields(expr.type(), target.type(), Coercions.Context.ASSIGNMENT));
+        }
         if (!Coercions.isAllowed(expr.type(), target.type(), Coercions.Context.ASSIGNMENT)) {
             throw errorAt(
                             node,
@@ -203,10 +225,27 @@ public final class Coercer {
                                     + " but expression is of type " + expr.type())
                     .withHint("Rewrite or cast the expression.");
         }
-        boolean takesFields =
-                isUnknown(expr) && expr instanceof Literal && target.type().kind() == TypeKind.INTERVAL;
+        boolean takesFields = target.type().baseType().compositeDef() != null
+                || (isUnknown(expr) && expr instanceof Literal && target.type().kind() == TypeKind.INTERVAL);
         return StatementErrors.locate(
                 node, () -> takesFields ? coerce(expr, target.type()) : resolveLike(expr, target.type()));
+    }
+
+    /** Returns a named row type if each field of a record converts to its field. Otherwise throws CANNOT_COERCE. */
+    static SqlType requireFields(SqlType record, SqlType type, Coercions.Context context) {
+        int extra = record.fields().size() - type.fields().size();
+        if (extra != 0) {
+            throw Casts.cannotCast(record, type).withDetail("Input has too " + (extra < 0 ? "few" : "many") + " columns.");
+        }
+        for (int i = 0; i < type.fields().size(); i++) {
+            SqlType from = record.fields().get(i).type();
+            SqlType to = type.fields().get(i).type();
+            if (!Coercions.isAllowed(from, to, context)) {
+                throw Casts.cannotCast(record, type)
+                        .withDetail("Cannot cast type " + from + " to " + to + " in column " + (i + 1) + ".");
+            }
+        }
+        return type;
     }
 
     /** Gives the outputs of a query their final types. See {@link QueryPlanner#plan(Query, List)}. */
@@ -229,7 +268,7 @@ public final class Coercer {
 
     /** Rejects a conversion that visibly changes a row. In PostgreSQL, each row keeps its own field names and types. */
     static void requireSameFields(SqlType from, SqlType to) {
-        if (from.baseType().kind() != TypeKind.ROW || to.baseType().kind() != TypeKind.ROW) {
+        if (from.baseType().kind() != TypeKind.ROW || to.baseType().kind() != TypeKind.ROW || !to.isPseudoType()) {
             return;
         }
         for (int i = 0; i < from.baseType().fields().size(); i++) {

@@ -1,5 +1,9 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.planner.expr.FieldChecks;
+import org.tarndb.planner.expr.RowField;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.SqlType;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
@@ -18,9 +22,45 @@ import org.tarndb.storage.catalog.DomainDef;
 public final class DomainBinder {
     private DomainBinder() {}
 
-    /** Returns an expression that checks the value at a position of a row against the domain of a column. */
+    /** Returns an expression that checks the value at a position of a row against all domains in a column's type. */
     public static Expr checkColumn(ColumnDef column, int position, BindContext context) {
-        return check(new ColumnRef(position, column.type(), true), requireNonNull(column.domain()), context);
+        return check(new ColumnRef(position, column.type(), true), column, context);
+    }
+
+    /** Checks a value against the domains of its fields and of a column. Returns the value itself if there are none. */
+    public static Expr check(Expr value, ColumnDef column, BindContext context) {
+        Expr checked = checkFields(value, context);
+        DomainDef.Use domain = column.domain();
+        return domain == null || !domain.hasConstraints() ? checked : check(checked, domain, context);
+    }
+
+    /** Checks the result of a call if the function builds rows from JSON, which only the binder can check. */
+    public static Expr checkResult(String function, List<Expression> arguments, Expr result, BindContext context) {
+        if (!function.startsWith("json") || !function.contains("_record") || result.type().kind() != TypeKind.ROW) {
+            return result;
+        }
+        return check(
+                result,
+                new ColumnDef("", result.type(), true, null)
+                        .withDomain(arguments.size() > 1 ? context.domains().of(arguments.get(0)) : null),
+                context);
+    }
+
+    /** Checks the fields of a new row, or array of rows, against their domains. Returns any other value unchanged. */
+    public static Expr checkFields(Expr value, BindContext context) {
+        SqlType row = value.type().baseType();
+        if (row.kind() != TypeKind.ROW) {
+            return value;
+        }
+        List<Expr> checks = new ArrayList<>();
+        for (int i = 0; i < row.fields().size(); i++) {
+            Expr field = new RowField(new ColumnRef(0, row, false), i);
+            Expr checked = check(field, ColumnDef.of(row.fields().get(i)), context);
+            if (!(checked instanceof RowField)) {
+                checks.add(checked);
+            }
+        }
+        return checks.isEmpty() ? value : new FieldChecks(value, checks);
     }
 
     /** Orders the constraints as PostgreSQL does: NOT NULL first, then those of base domains, then by name. */

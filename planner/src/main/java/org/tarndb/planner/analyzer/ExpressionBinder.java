@@ -92,6 +92,9 @@ public final class ExpressionBinder {
 
     /** Binds an operand that will be converted to a type. {@code CURRENT_TIME} may be converted to TIME. */
     Expr bindFor(Expression node, SqlType type) {
+        if (node instanceof RowConstructor row && type.compositeDef() != null) {
+            return RowScope.rowOf(values(row, type.fields()));
+        }
         return type.kind() == TypeKind.TIME ? bindComparand(node) : bindOperand(node);
     }
 
@@ -161,19 +164,30 @@ public final class ExpressionBinder {
         if (relation != null) {
             context.references().addColumns(node, relation, fields);
         } else {
-            context.references().addFields(node, fields);
+            context.references().addFields(node, row.type(), fields);
         }
         return fields;
     }
 
     /** Binds the values of a row constructor, which may remain untyped. */
     List<OutputColumn> values(RowConstructor row) {
+        return values(row, List.of());
+    }
+
+    /** Binds the values of a row constructor. An untyped one takes the type of its target, if there is one. */
+    private List<OutputColumn> values(RowConstructor row, List<SqlType.Field> targets) {
         List<OutputColumn> values = new ArrayList<>();
         for (Expression value : row.values()) {
             if (value instanceof WholeRow all) {
                 List<OutputColumn> columns = expand(all.table(), all);
                 context.references().addColumns(all, all.table(), columns);
                 values.addAll(columns);
+            } else if (value instanceof FieldSelection all && all.field() == null) {
+                values.addAll(fields(all));
+            } else if (values.size() < targets.size()) {
+                SqlType type = targets.get(values.size()).type();
+                values.add(OutputColumn.of(
+                        "", StatementErrors.locate(value, () -> coercer.resolveLike(bindFor(value, type), type))));
             } else {
                 values.add(OutputColumn.of("", bindOperand(value))
                         .withDomain(context.domains().of(value)));
@@ -190,7 +204,7 @@ public final class ExpressionBinder {
                 ? column.name()
                 : node instanceof WholeRow all ? all.table() : null;
         // The only column of a table function stands for the whole item.
-        return name == null || columnsOf(name, node).get(0).expr().type().equals(row.type()) ? null : name;
+        return name == null || columnsOf(name, node).stream().limit(1).anyMatch(first -> first.expr().type().equals(row.type())) ? null : name;
     }
 
     /** Binds a value with its label and domain. See {@link #bindAssigned} if it has a target. */

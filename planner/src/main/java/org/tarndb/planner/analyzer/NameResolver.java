@@ -1,5 +1,8 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.stream.Stream;
+import org.tarndb.storage.catalog.CompositeTypeDef;
+import org.tarndb.storage.type.CompositeDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
@@ -32,6 +35,12 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         Catalog types = Catalog.empty();
         for (TypeDef type : TypeDef.usedBy(columns.stream().map(ColumnDef::type).toList())) {
             types = types.withSchema(type.name().schema()).withObject(type);
+        }
+        for (CompositeDef row : columns.stream()
+                .flatMap(column -> column.type().withNestedTypes())
+                .flatMap(type -> Stream.ofNullable(type.compositeDef()))
+                .toList()) {
+            types = types.withSchema(row.schema()).withObject(CompositeTypeDef.of(row));
         }
         return new NameResolver(types, new SearchPath(List.copyOf(types.schemas()), null));
     }
@@ -151,6 +160,9 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         }
         if (object instanceof SequenceDef sequence) {
             return asView(sequence);
+        }
+        if (object instanceof CompositeTypeDef) {
+            throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is a composite type");
         }
         throw undefined(name, ObjectKind.TABLE);
     }

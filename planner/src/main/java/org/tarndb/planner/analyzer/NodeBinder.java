@@ -1,5 +1,8 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.expr.RowValue;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -136,7 +139,10 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     private Expr withDomain(Expression node, String function, List<Expression> arguments, Expr call) {
-        return domains.set(node, domains.ofCall(function, arguments, call.type().kind()), call);
+        return domains.set(
+                node,
+                domains.ofCall(function, arguments, call.type().kind()),
+                DomainBinder.checkResult(function, arguments, call, context));
     }
 
     @Override
@@ -180,6 +186,9 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitCast(Cast node) {
+        if (node.type().builtinName().equals("record") && !node.type().array()) {
+            return castToRecord(binder.bindOperand(node.operand()));
+        }
         ColumnDef declared = context.declare(node.type());
         Expr value = cast(node, declared.type());
         DomainDef.Use domain = declared.domain();
@@ -188,9 +197,14 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                 node, domain, domain == null || checked ? value : DomainBinder.check(value, domain, context));
     }
 
+    private Expr castToRecord(Expr operand) {
+        return operand.type().kind() == TypeKind.ROW ? operand : cast(operand, ResolvedCall.UNDEFINED_RECORD);
+    }
+
     private Expr cast(Cast node, SqlType type) {
         if (node.operand() instanceof ArrayConstructor array && type.kind() == TypeKind.ARRAY) {
-            List<Expr> elements = binder.bindOperands(array.values()).stream()
+            List<Expr> elements = array.values().stream()
+                    .map(value -> binder.bindFor(value, type.element()))
                     .map(element -> element.type().kind() == TypeKind.ARRAY ? element : cast(element, type.element()))
                     .toList();
             return elements.isEmpty() ? new Literal(type, List.of()) : cast(context.call("array", elements), type);
@@ -203,6 +217,13 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     private Expr cast(Expr operand, SqlType type) {
+        if (operand instanceof RowValue row && row.type().isPseudoType() && type.compositeDef() != null) {
+            Coercer.requireFields(row.type(), type, Coercions.Context.EXPLICIT);
+            context.references().addConstructor(type);
+            List<Expr> fields = new ArrayList<>();
+            type.fields().forEach(field -> fields.add(cast(row.children().get(fields.size()), field.type())));
+            return DomainBinder.checkFields(new RowValue(fields, type), context);
+        }
         if (!Coercions.isAllowed(operand.type(), type, Coercions.Context.EXPLICIT)) {
             throw Casts.cannotCast(operand.type(), type);
         }
@@ -250,12 +271,32 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (domain != null) {
             return coercer.coerce(Call.of("regtype", new Literal(SqlType.BIGINT, domain.oid())), SqlType.TEXT);
         }
+        if (bound.size() == 1 && bound.get(0).type().kind() == TypeKind.ROW && names.isEmpty()) {
+            // f(row) is another notation for (row).f, unless a function matches.
+            OutputColumn field = RowScope.find(OutputColumn.fieldsOf(bound.get(0)), node.name().last());
+            if (field != null && node.name().isSimple() && !exists(function, bound)) {
+                context.references().addField(bound.get(0).type(), function);
+                return field.expr();
+            }
+        }
         SqlType target = bound.size() == 1 && names.isEmpty() ? castTarget(function) : null;
         if (target != null && Casts.exists(bound.get(0).type(), target)) {
             return cast(bound.get(0), target);
         }
         Expr call = context.call(context.resolve(function, bound, names), bound);
         return function.equals("nullif") ? adjustNullIf(call, bound) : call;
+    }
+
+    private boolean exists(String function, List<Expr> arguments) {
+        try {
+            context.resolve(function, arguments, List.of());
+            return true;
+        } catch (TarnException e) {
+            if (e.code() == ErrorCode.AMBIGUOUS_FUNCTION) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /** Gives NULLIF the type that its first argument has as an operand of PostgreSQL's equality operator. */
@@ -369,9 +410,11 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         // A row is tested field by field, so its two tests are not opposites.
         return ComparisonBinder.reuse(
                 operand,
-                row -> Logical.and(RowField.all(row).stream()
-                        .map(field -> Call.of(test, SqlType.BOOLEAN, field))
-                        .toList()));
+                row -> row.type().fields().isEmpty() && node.negated()
+                        ? Call.of(test, SqlType.BOOLEAN, row)
+                        : Logical.and(RowField.all(row).stream()
+                                .map(field -> Call.of(test, SqlType.BOOLEAN, field))
+                                .toList()));
     }
 
     @Override

@@ -1,5 +1,10 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.type.CompositeDef;
+import org.tarndb.storage.type.SqlType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -31,6 +36,11 @@ public final class References {
     private final Map<ObjectName, Set<String>> relations = new LinkedHashMap<>();
     private final Map<NamedTable, ObjectName> tables = new IdentityHashMap<>(2);
     private final List<OutputColumn> wholeRowColumns = new ArrayList<>(0);
+    private final List<ObjectAddress> rowTypeUses = new ArrayList<>(0);
+
+    /** The named row types whose fields are columns of a FROM item. */
+    private final Set<SqlType> expandedTypes = new LinkedHashSet<>(0);
+
     private boolean selectsFields;
 
     /**
@@ -82,8 +92,9 @@ public final class References {
     }
 
     /** Records the fields that {@code (row).field} or {@code (row).*} stands for. */
-    void addFields(FieldSelection node, List<OutputColumn> fields) {
-        selectsFields = true;
+    void addFields(FieldSelection node, SqlType row, List<OutputColumn> fields) {
+        selectsFields |= row.isPseudoType();
+        fields.forEach(field -> addField(row, field.label()));
         if (node.field() != null) {
             return;
         }
@@ -93,6 +104,35 @@ public final class References {
                         .<Expression>map(field ->
                                 new FieldSelection(node.operand(), Identifiers.of(field.label()), node.position()))
                         .toList());
+    }
+
+    /** Records the use of a field, if the type is a named row type that has it. */
+    public void addField(SqlType row, String name) {
+        CompositeDef type = row.compositeDef();
+        for (int i = 0; type != null && i < type.fields().size(); i++) {
+            if (type.fields().get(i).name().equals(name)) {
+                ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, type.id(), type.numberOf(i));
+                rowTypeUses.addAll(TypeDef.addressesOf(row));
+                rowTypeUses.addAll(List.of(column, column.inRowValue()));
+            }
+        }
+    }
+
+    /** Records a function in FROM that returns a row. Any later column with the name of a field counts as its use. */
+    public void addExpansion(SqlType row) {
+        expandedTypes.add(row);
+    }
+
+    /** Records a literal or a record that is converted to a named row type. */
+    public void addConstructor(SqlType type) {
+        type.withNestedTypes()
+                .flatMap(nested -> TypeDef.addressesOf(nested).stream())
+                .forEach(address -> rowTypeUses.addAll(List.of(address, address.inRowValue())));
+    }
+
+    /** Returns the named row types and their fields that the statement relies on. */
+    public List<ObjectAddress> rowTypeUses() {
+        return rowTypeUses;
     }
 
     private List<Expression> expansion(Expression node) {
@@ -161,6 +201,8 @@ public final class References {
             relations
                     .computeIfAbsent(column.table(), unused -> new LinkedHashSet<>())
                     .add(column.name());
+        } else {
+            expandedTypes.forEach(row -> addField(row, column.name()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.function.Supplier;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ public final class RowScope implements Scope {
      * @param source the item's syntax, or null outside a query
      * @param hidden the unnamed columns that follow the others: the encoded key and row of a base table, otherwise a
      *     constant. They are NULL only if an outer join found no row.
-     * @param rowType the table or view that names the fields of a whole-row value, or null if the columns do
+     * @param rowType supplies the type of a whole-row value, or null for a record of the columns
      */
     public record Relation(
             @Nullable String name,
@@ -50,7 +51,7 @@ public final class RowScope implements Scope {
             @Nullable TableReference source,
             List<OutputColumn> columns,
             List<Expr> hidden,
-            @Nullable SchemaObject rowType) {
+            Supplier<@Nullable SqlType> rowType) {
         /** Creates an item that is not a view. */
         public Relation(
                 @Nullable String name,
@@ -59,7 +60,7 @@ public final class RowScope implements Scope {
                 @Nullable TableReference source,
                 List<OutputColumn> columns,
                 List<Expr> hidden) {
-            this(name, schema, table, source, columns, hidden, table);
+            this(name, schema, table, source, columns, hidden, () -> table == null ? null : table.rowType());
         }
 
         /** Returns the number of columns that the item adds to the row, apart from the hidden ones. */
@@ -342,17 +343,13 @@ public final class RowScope implements Scope {
         if (relation == null) {
             return null;
         }
-        if (relation.source instanceof TableFunction function
+        SqlType type = relation.rowType.get();
+        if (type == null && relation.source instanceof TableFunction function
                 && function.columnTypes().isEmpty()
                 && relation.columns.size() == 1) {
             return relation.columns.get(0).expr();
         }
-        List<OutputColumn> fields = new ArrayList<>(relation.columns);
-        for (int i = 0; relation.rowType != null && i < fields.size(); i++) {
-            fields.set(
-                    i, fields.get(i).withLabel(relation.rowType.columns().get(i).name()));
-        }
-        Expr row = rowOf(fields);
+        Expr row = type == null ? rowOf(relation.columns) : new RowValue(OutputColumn.exprs(relation.columns), type);
         if (relation.hidden.isEmpty() || !relation.hidden.get(0).nullable()) {
             return row;
         }

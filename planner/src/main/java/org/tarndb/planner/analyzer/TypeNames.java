@@ -44,7 +44,7 @@ public final class TypeNames {
     public static ColumnDef declare(TypeName name, NameResolver names) {
         SchemaObject found = BuiltinTypes.names().contains(name.builtinName()) ? null : names.find(name.name());
         SqlType type;
-        if (found != null && found.kind() == ObjectKind.TYPE) {
+        if (found != null && (found.kind() == ObjectKind.TYPE || found.hasRowType())) {
             String schema = found.name().schema();
             // A cached plan is valid only for this user and catalog, so executions need not repeat the check.
             if (!names.path().hasUsage(schema, names.catalog())) {
@@ -53,7 +53,7 @@ public final class TypeNames {
             if (!name.modifiers().isEmpty()) {
                 throw errorAt(name, ErrorCode.SYNTAX_ERROR, "type modifier is not allowed for " + found.describe());
             }
-            type = found instanceof DomainDef domain ? domain.value().type() : ((TypeDef) found).type();
+            type = found instanceof DomainDef domain ? domain.value().type() : found instanceof TypeDef labels ? labels.type() : found.rowType();
         } else {
             type = builtin(name);
         }

@@ -233,7 +233,7 @@ public final class PgObjects {
     /** Selects by a test of the names that {@link #withName} finds, and selects all built-in objects. */
     public Selection withNames(Predicate<String> test) {
         Stream<SchemaObject> arrays = catalog.objects().stream()
-                .filter(object -> object.kind() == ObjectKind.TYPE
+                .filter(object -> (object.kind() == ObjectKind.TYPE || object.hasRowType())
                         && test.test("_" + object.name().name()));
         return new Selection(distinct(Stream.concat(catalog.objectsWithName(test).stream(), arrays)), null);
     }
@@ -250,7 +250,7 @@ public final class PgObjects {
 
     /** Omits the indexes that Tarn creates for foreign keys, because schema tools would try to drop them. */
     private static void addRelations(SchemaObject object, List<PgRelation> relations) {
-        if (object.kind().isRelation()) {
+        if (object.kind().isRelation() || object.hasRowType()) {
             relations.add(PgRelation.of(object));
         }
         if (object instanceof TableDef table) {
@@ -292,8 +292,8 @@ public final class PgObjects {
 
     private static List<PgType> typesOf(SchemaObject object) {
         long oid = TypeOids.ofObject(object.id());
-        if (object instanceof TypeDef definition) {
-            SqlType type = definition.type();
+        if (object instanceof TypeDef || object.hasRowType()) {
+            SqlType type = object instanceof TypeDef definition ? definition.type() : object.rowType();
             return withArray(new PgType(
                     oid, object.name(), type, TypeOids.length(type), TypeOids.of(SqlType.array(type)), null, object));
         }
@@ -317,7 +317,7 @@ public final class PgObjects {
             case SCHEMA -> new Location(PG_NAMESPACE_OID, schemas.getOrDefault(address.name(), 0L), 0);
             case TYPE -> new Location(PG_TYPE_OID, oid, 0);
             case DEFAULT ->
-                type(oid) != null
+                catalog.object(address.id()) instanceof DomainDef
                         ? new Location(PG_TYPE_OID, oid, 0)
                         : new Location(
                                 PG_ATTRDEF_OID, hashedOid(oid, Objects.requireNonNull(catalog.nameOf(address))), 0);

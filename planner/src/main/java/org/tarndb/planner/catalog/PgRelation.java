@@ -22,7 +22,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.TypeOids;
 
 /**
- * A table, view, sequence or index.
+ * A table, view, sequence, index or composite type.
  *
  * @param systemColumns the columns of a system view, or an empty list
  * @param object the object itself, the table of an index, or null for a system view
@@ -81,16 +81,16 @@ public record PgRelation(
 
     /** Returns {@code pg_attribute.attnum} of a column. */
     public int columnNumber(int ordinal) {
-        return kind() == 'r' ? table().columnNumber(ordinal) : ordinal + 1;
+        return object != null && index == null ? object.columnNumber(ordinal) : ordinal + 1;
     }
 
     public List<Integer> droppedColumnNumbers() {
-        return kind() == 'r' ? table().droppedColumnNumbers() : List.of();
+        return object != null && index == null ? object.droppedColumnNumbers() : List.of();
     }
 
     /** Returns {@code pg_class.relkind}. */
     public char kind() {
-        return index != null ? 'i' : object == null ? 'v' : object.kind().relkind();
+        return index != null ? 'i' : object == null ? 'v' : object.kind().isRelation() ? object.kind().relkind() : 'c';
     }
 
     /** Returns the table of a relation that is a table or an index. */

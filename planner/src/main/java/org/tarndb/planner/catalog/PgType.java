@@ -7,11 +7,11 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A built-in type, an enum, a domain, or an array of one of these.
+ * A built-in type, an enum, a domain, a row type, or an array of one of these.
  *
  * @param arrayOid the OID of the array type, or 0
  * @param element the element type of an array, or null
- * @param definition the enum or domain that this type or its element is, or null
+ * @param definition the object that defines this type or its element, or null
  */
 public record PgType(
         long oid,
@@ -30,6 +30,11 @@ public record PgType(
                 0,
                 this,
                 definition);
+    }
+
+    /** Returns whether this is a composite type or the row type of a relation. */
+    public boolean isComposite() {
+        return element == null && definition != null && definition.hasRowType();
     }
 
     /** Returns the definition if this type is a domain, or null. */

@@ -52,15 +52,22 @@ public final class Coercions {
         return switch (from.kind()) {
             case ARRAY -> isAllowed(from.element(), to.element(), context);
             case ENUM -> from.enumDef().id() == to.enumDef().id();
-            case ROW ->
-                from.fields().size() == to.fields().size()
-                        && IntStream.range(0, from.fields().size())
-                                .allMatch(i -> isAllowed(
-                                        from.fields().get(i).type(),
-                                        to.fields().get(i).type(),
-                                        context));
+            case ROW -> isRowAllowed(from, to, context);
             default -> true;
         };
+    }
+
+    /** A text field of a record may have been an untyped literal, so it converts to any field of a named type. */
+    private static boolean isRowAllowed(SqlType from, SqlType to, Context context) {
+        boolean named = to.compositeDef() != null;
+        if (named && from.compositeDef() != null) {
+            return Casts.exists(from, to);
+        }
+        return from.fields().size() == to.fields().size()
+                && IntStream.range(0, from.fields().size()).allMatch(i -> {
+                    SqlType field = from.fields().get(i).type();
+                    return (named && field.equals(SqlType.TEXT)) || isAllowed(field, to.fields().get(i).type(), context);
+                });
     }
 
     private static Context requiredContext(TypeKind from, TypeKind to) {
@@ -83,11 +90,12 @@ public final class Coercions {
         return assignable ? Context.ASSIGNMENT : Context.EXPLICIT;
     }
 
-    /** Returns STABLE if a conversion uses the session time zone or enum labels, otherwise IMMUTABLE. */
+    /** Returns STABLE if a conversion uses the session time zone or the text of a user-defined type, otherwise IMMUTABLE. */
     public static Volatility volatility(SqlType from, SqlType to) {
         boolean usesLabels =
                 (from.baseType().kind() == TypeKind.ENUM) != (to.baseType().kind() == TypeKind.ENUM);
-        return usesLabels || Casts.dependsOnZone(from, to) ? Volatility.STABLE : Volatility.IMMUTABLE;
+        boolean usesFields = (from.baseType().kind() == TypeKind.ROW) != (to.baseType().kind() == TypeKind.ROW);
+        return usesLabels || usesFields || Casts.dependsOnZone(from, to) ? Volatility.STABLE : Volatility.IMMUTABLE;
     }
 
     /**
@@ -121,7 +129,8 @@ public final class Coercions {
     private static SqlType commonCandidate(List<SqlType> types) {
         SqlType candidate = SqlType.UNKNOWN;
         for (SqlType type : types) {
-            if (convertsWithinCategory(candidate, type) && !convertsWithinCategory(type, candidate)) {
+            boolean addsName = type.baseType().compositeDef() != null && candidate.isPseudoType();
+            if (convertsWithinCategory(candidate, type) && (addsName || !convertsWithinCategory(type, candidate))) {
                 candidate = type;
             }
         }

@@ -225,6 +225,10 @@ final class OverloadResolver {
                 && count(i -> Coercions.isAllowed(types.get(i), SqlType.INTERVAL, Coercions.Context.IMPLICIT)) == 2) {
             return List.of(SqlType.INTERVAL, SqlType.INTERVAL);
         }
+        if (common == null && count(i -> types.get(i).compositeDef() != null) == 2) {
+            // Rows of different named types are compared as records.
+            common = Coercions.findCommonType(types.stream().map(type -> SqlType.row(type.fields())).toList());
+        }
         if (common == null || !common.isComparable()) {
             throw undefined();
         }

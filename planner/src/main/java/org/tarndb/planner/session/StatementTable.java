@@ -1,5 +1,8 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.command.ddl.CompositeTypeHandler;
+import org.tarndb.parser.ast.statement.AlterCompositeType;
+import org.tarndb.parser.ast.statement.CreateCompositeType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -229,6 +232,8 @@ final class StatementTable {
                 "ALTER DOMAIN",
                 owner(ObjectType.DOMAIN, AlterDomain::name),
                 ddl(DomainHandler::alter));
+        define(CreateCompositeType.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(CompositeTypeHandler::create));
+        define(AlterCompositeType.class, "ALTER TYPE", owner(ObjectType.TYPE, AlterCompositeType::name), ddl(CompositeTypeHandler::alter));
         define(CreateEnum.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(TypeHandler::create));
         define(
                 AddEnumValue.class,

@@ -1,5 +1,6 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.storage.type.CompositeDef;
 import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
 import static org.tarndb.storage.type.SqlType.BIGINT;
@@ -319,8 +320,9 @@ public final class InformationSchema {
             return new ObjectName(name.schema(), (domain.array() ? "_" : "") + name.name());
         }
         SqlType base = column.type().baseType();
+        CompositeDef row = base.compositeDef();
         return new ObjectName(
-                base.kind() == TypeKind.ENUM ? base.enumDef().schema() : Catalog.PG_CATALOG,
+                row != null ? row.schema() : base.kind() == TypeKind.ENUM ? base.enumDef().schema() : Catalog.PG_CATALOG,
                 column.type().shortName());
     }
 

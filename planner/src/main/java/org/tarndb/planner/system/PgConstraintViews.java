@@ -182,10 +182,16 @@ final class PgConstraintViews {
     private static List<Edge> edgesOf(SchemaObject object, PgObjects objects) {
         List<Edge> edges = new ArrayList<>();
         Location own = Objects.requireNonNull(objects.locate(ObjectAddress.of(object)));
+        Location element = new Location(PgObjects.PG_TYPE_OID, own.oid(), 0);
         PgType type = objects.type(own.oid());
         if (type != null && type.arrayOid() != 0) {
-            edges.add(new Edge(new Location(PgObjects.PG_TYPE_OID, type.arrayOid(), 0), own, Dependency.Type.INTERNAL));
-        } else if (object.kind() == ObjectKind.VIEW) {
+            edges.add(new Edge(new Location(PgObjects.PG_TYPE_OID, type.arrayOid(), 0), element, Dependency.Type.INTERNAL));
+        }
+        if (object.hasRowType()) {
+            Location relation = new Location(PgObjects.PG_CLASS_OID, own.oid(), 0);
+            edges.add(new Edge(own.equals(relation) ? element : relation, own, Dependency.Type.INTERNAL));
+        }
+        if (object.kind() == ObjectKind.VIEW) {
             edges.add(new Edge(ruleOf(object), own, Dependency.Type.INTERNAL));
         }
         List<Dependency> dependencies = objects.catalog().dependenciesOf(object);
@@ -204,7 +210,7 @@ final class PgConstraintViews {
                             0)
                     : object instanceof DomainDef domain
                                     && source.kind() == ObjectKind.TYPE
-                                    && target.kind() == ObjectKind.TYPE
+                                    && target.kind() != ObjectKind.SCHEMA
                             ? new Location(PgObjects.PG_TYPE_OID, domain.value().typeOid(), 0)
                             : objects.locate(target);
             boolean impliedByColumn = source.kind() == ObjectKind.VIEW
@@ -212,7 +218,7 @@ final class PgConstraintViews {
                     && dependencies.stream()
                             .anyMatch(other -> other.referenced().kind() == ObjectKind.COLUMN
                                     && other.referenced().id() == target.id());
-            if (from != null && to != null && !from.equals(to) && !impliedByColumn) {
+            if (from != null && to != null && !from.equals(to) && !impliedByColumn && !target.equals(target.inRowValue())) {
                 edges.add(new Edge(from, to, dependency.type()));
             }
         }

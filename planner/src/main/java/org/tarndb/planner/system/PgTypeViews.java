@@ -51,15 +51,15 @@ final class PgTypeViews {
                         "typtype text",
                         t -> t.domain() != null
                                 ? 'd'
-                                : switch (t.type().kind().category()) {
+                                : t.isComposite() ? 'c' : switch (t.type().kind().category()) {
                                     case 'E' -> 'e';
                                     case 'P', 'X' -> 'p';
                                     default -> 'b';
                                 })
-                .column("typcategory text", t -> t.type().kind().category())
+                .column("typcategory text", t -> t.type().compositeDef() != null ? 'C' : t.type().kind().category())
                 .constants("typisdefined bool=t")
                 .column("typdelim text", t -> ',')
-                .constants("typrelid oid=0")
+                .column("typrelid oid", t -> t.isComposite() ? t.oid() : 0)
                 .column(
                         "typelem oid",
                         t -> t.element() == null ? 0 : t.element().oid())

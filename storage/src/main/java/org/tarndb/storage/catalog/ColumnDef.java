@@ -1,5 +1,9 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TypeKind;
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -23,6 +27,9 @@ public record ColumnDef(
         @Stored(value = 6, nullable = true) DomainDef.@Nullable Use domain) {
     private static final Pattern NEXTVAL = Pattern.compile("^nextval\\('(?:public\\.)?([^']*)'\\)$");
 
+    private static final int MAX_TYPE_FIELDS = 10_000;
+    private static final int MAX_TYPE_DEPTH = 40;
+
     /** The GENERATED clause. */
     public enum Generation {
         NONE,
@@ -38,6 +45,11 @@ public record ColumnDef(
         this(name, type, nullable, defaultSql == null ? null : new StoredSql(defaultSql), Generation.NONE, null);
     }
 
+    /** Returns a column with the name and the declared type of a field. */
+    public static ColumnDef of(SqlType.Field field) {
+        return new ColumnDef(field.name(), field.type(), true, null, Generation.NONE, (DomainDef.Use) field.domain());
+    }
+
     /** Returns the columns with their types updated, or null if the function returns each of its arguments. */
     @SuppressWarnings("ReferenceEquality") // The versions of a user-defined type are equal.
     static @Nullable List<ColumnDef> withTypes(List<ColumnDef> columns, UnaryOperator<ColumnDef> replacement) {
@@ -49,10 +61,7 @@ public record ColumnDef(
     /** Returns the column with the catalog's version of its user-defined type, or this instance if the type is already current. */
     @SuppressWarnings("ReferenceEquality") // The versions of a user-defined type are equal.
     public ColumnDef refresh(Catalog catalog) {
-        List<ObjectAddress> used = TypeDef.addressesOf(type);
-        SqlType current = !used.isEmpty() && catalog.object(used.get(0).id()) instanceof TypeDef found
-                ? found.refresh(type)
-                : type;
+        SqlType current = TypeDef.refresh(type, catalog);
         ColumnDef column = current == type ? this : withType(current);
         return domain != null
                         && catalog.object(domain.definition().id()) instanceof DomainDef newest
@@ -61,9 +70,44 @@ public record ColumnDef(
                 : column;
     }
 
-    /** Returns the user-defined type that the column is declared with, if any. */
-    public List<SchemaObject> typeDefinitions() {
-        return domain == null ? List.copyOf(TypeDef.usedBy(List.of(type))) : List.of(domain.definition());
+    /** Returns the address of the object that defines the column's declared type, or nothing for a built-in type. */
+    public List<ObjectAddress> typeAddresses() {
+        return domain == null ? TypeDef.addressesOf(type) : List.of(ObjectAddress.of(domain.definition()));
+    }
+
+    /** Returns the IDs of all user-defined types that the column embeds: its domains, and the types of its fields. */
+    public Stream<Long> embeddedTypeIds() {
+        SqlType base = type.baseType();
+        return Stream.concat(
+                typeAddresses().stream().map(ObjectAddress::id),
+                (domain != null
+                                ? Stream.of(domain.definition().value())
+                                : base.kind() == TypeKind.ROW
+                                        ? base.fields().stream().map(ColumnDef::of)
+                                        : Stream.<ColumnDef>empty())
+                        .flatMap(ColumnDef::embeddedTypeIds));
+    }
+
+    /** Throws STATEMENT_TOO_COMPLEX if the type is too large to embed. Nested row types can grow exponentially. */
+    public void checkTypeSize() {
+        sizeOf(this, 0, 0);
+    }
+
+    private static int sizeOf(ColumnDef column, int depth, int counted) {
+        if (depth > MAX_TYPE_DEPTH || counted > MAX_TYPE_FIELDS) {
+            throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "type is too complex")
+                    .withDetail("The limits are " + MAX_TYPE_FIELDS + " fields and " + MAX_TYPE_DEPTH + " levels.");
+        }
+        int size = column.domain == null ? counted + 1 : sizeOf(column.domain.definition().value(), depth + 1, counted);
+        SqlType base = column.type.baseType();
+        for (SqlType.Field field : base.kind() == TypeKind.ROW ? base.fields() : List.<SqlType.Field>of()) {
+            size = sizeOf(of(field), depth + 1, size);
+        }
+        return size;
+    }
+
+    public boolean containsType(long id) {
+        return embeddedTypeIds().anyMatch(embedded -> embedded == id);
     }
 
     /** Returns the OID of the declared type. */

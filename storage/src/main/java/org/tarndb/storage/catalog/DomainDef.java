@@ -28,6 +28,7 @@ public record DomainDef(
     /** The declared type of a column or cast: a domain, or an array with domain elements. */
     public record Use(
             @Stored(1) DomainDef definition, @Stored(2) boolean array) implements SqlType.Domain {
+        @Override
         public long oid() {
             return TypeOids.ofObject(definition.id) + (array ? 1 : 0);
         }
@@ -64,7 +65,7 @@ public record DomainDef(
         outline.depend(
                 address,
                 Dependency.Type.NORMAL,
-                value.typeDefinitions().stream().map(ObjectAddress::of).toList());
+                value.typeAddresses());
         if (value.expression() != null) {
             ObjectAddress part = outline.add(ObjectKind.DEFAULT, 0, name.name(), null);
             outline.depend(part, Dependency.Type.INTERNAL, List.of(address));

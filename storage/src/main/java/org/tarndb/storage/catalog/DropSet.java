@@ -68,7 +68,9 @@ public final class DropSet {
     /** Returns the object to drop for a dependency. An internal object or a view's column cannot be dropped alone. */
     private ObjectAddress unitOf(Dependency dependency) {
         ObjectAddress dependent = dependency.dependent();
-        if (dependent.kind() == ObjectKind.COLUMN && catalog.table(dependent.id()) == null) {
+        if (dependent.kind() == ObjectKind.COLUMN
+                && catalog.table(dependent.id()) == null
+                && !(catalog.containerOf(dependent) instanceof CompositeTypeDef)) {
             return ObjectAddress.of(catalog.containerOf(dependent));
         }
         ObjectAddress owner = dependency.type() == Dependency.Type.INTERNAL ? null : catalog.ownerOf(dependent);
@@ -120,7 +122,7 @@ public final class DropSet {
         String name = catalog.nameOf(address);
         return switch (address.kind()) {
             case SCHEMA, DATABASE -> address.describe(catalog);
-            case COLUMN -> "column " + name + " of " + describe(ObjectAddress.of(catalog.containerOf(address)));
+            case COLUMN -> "column " + name + " of " + (catalog.containerOf(address) instanceof CompositeTypeDef ? "composite " : "") + describe(ObjectAddress.of(catalog.containerOf(address)));
             case CONSTRAINT ->
                 "constraint " + name
                         + (catalog.table(address.id()) == null

@@ -9,7 +9,7 @@ import org.tarndb.storage.format.Stored;
  *
  * @param id the ID of a schema object or of the object that contains a part; otherwise 0
  * @param part the number of a column, the ID of an index or constraint, or the ID of a published table; otherwise 0
- * @param name the name of a schema, publication or database; otherwise empty
+ * @param name the name of a schema, publication or database; otherwise empty, except for {@link #inRowValue}
  */
 public record ObjectAddress(
         @Stored(1) ObjectKind kind,
@@ -49,6 +49,14 @@ public record ObjectAddress(
     /** Returns the address of the default of a column, the constraint of an index, or the reverse. */
     public ObjectAddress as(ObjectKind other) {
         return of(other, id, part);
+    }
+
+    /**
+     * Returns the address on which stored SQL additionally depends if it selects this column from a row value, or if
+     * it lists the fields of this object's row type. Such SQL relies on the field's name or on the number of fields.
+     */
+    public ObjectAddress inRowValue() {
+        return new ObjectAddress(kind, id, part, "row");
     }
 
     /** Returns the kind and the unqualified name for messages, such as {@code table orders}. */

@@ -40,7 +40,7 @@ final class Outline {
             depend(
                     column,
                     Dependency.Type.NORMAL,
-                    definition.typeDefinitions().stream().map(ObjectAddress::of).toList());
+                    definition.typeAddresses());
             if (definition.expression() != null && !definition.isIdentity()) {
                 ObjectAddress value = add(ObjectKind.DEFAULT, column.part(), definition.name(), null);
                 depend(
@@ -103,9 +103,10 @@ final class Outline {
         }
     }
 
-    private static List<ObjectAddress> select(List<ObjectAddress> addresses, boolean columns) {
+    /** Returns either the columns of this object or all other addresses. */
+    private List<ObjectAddress> select(List<ObjectAddress> addresses, boolean columns) {
         return addresses.stream()
-                .filter(address -> (address.kind() == ObjectKind.COLUMN) == columns)
+                .filter(address -> (address.kind() == ObjectKind.COLUMN && (address.id() == 0 || address.id() == object.id())) == columns)
                 .toList();
     }
 }

@@ -1,12 +1,14 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.type.CompositeDef;
+import org.tarndb.storage.type.SqlType;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** An object that has an ID and belongs to a schema, such as a table or a type. Implementations are immutable. */
-public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, TypeDef, DomainDef {
+public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, TypeDef, DomainDef, CompositeTypeDef {
     /** Returns the object ID, which survives renames and is never reused. */
     long id();
 
@@ -44,7 +46,7 @@ public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, Typ
         return this;
     }
 
-    /** Returns the columns of a table or view, or an empty list for other objects. */
+    /** Returns the columns of a table, view or composite type, or an empty list for other objects. */
     default List<ColumnDef> columns() {
         return List.of();
     }
@@ -72,7 +74,34 @@ public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, Typ
 
     /** Returns a column's 1-based number in addresses and system views. Dropping other columns does not change it. */
     default int columnNumber(int ordinal) {
-        return ordinal + 1;
+        int number = ordinal + 1;
+        for (int dropped : droppedColumnNumbers()) {
+            number += dropped <= number ? 1 : 0;
+        }
+        return number;
+    }
+
+    /** Returns the {@linkplain #columnNumber numbers} of the dropped columns in ascending order. */
+    default List<Integer> droppedColumnNumbers() {
+        return List.of();
+    }
+
+    /** Returns whether the object is a table, a view or a composite type. */
+    default boolean hasRowType() {
+        return kind().hasRows();
+    }
+
+    /** Creates the named type of the rows of an object that {@linkplain #hasRowType has one}. */
+    default SqlType rowType() {
+        return SqlType.composite(new CompositeDef(
+                id(),
+                kind().name(),
+                name().schema(),
+                name().name(),
+                columns().stream()
+                        .map(column -> new SqlType.Field(column.name(), column.type(), column.domain()))
+                        .toList(),
+                droppedColumnNumbers()));
     }
 
     /** Returns the zero-based position of the column with a {@linkplain #columnNumber number}, or -1. */

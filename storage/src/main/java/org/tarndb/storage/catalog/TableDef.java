@@ -335,18 +335,9 @@ public final class TableDef implements SchemaObject {
         return schemas.layout();
     }
 
-    /** Returns the {@linkplain #columnNumber numbers} of the dropped columns in ascending order. */
+    @Override
     public List<Integer> droppedColumnNumbers() {
         return droppedColumnNumbers;
-    }
-
-    @Override
-    public int columnNumber(int ordinal) {
-        int number = ordinal + 1;
-        for (int dropped : droppedColumnNumbers) {
-            number += dropped <= number ? 1 : 0;
-        }
-        return number;
     }
 
     RowSchemas schemas() {
@@ -470,7 +461,7 @@ public final class TableDef implements SchemaObject {
                 ? this
                 : toBuilder()
                         .columns(changed)
-                        .schemas(schemas.withEqualTypes(type -> replacement
+                        .schemas(schemas.withNewerTypes(type -> replacement
                                 .apply(new ColumnDef("", type, true, null))
                                 .type()))
                         .build();

@@ -1,12 +1,13 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.type.CompositeDef;
 import java.util.List;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.EnumDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** A user-defined type. Columns embed a copy of the definition, which the {@link Catalog} keeps current. */
+/** An enum type. Columns embed a copy of the definition, which the {@link Catalog} keeps current. */
 @Stored(4)
 public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
     @Override
@@ -24,18 +25,39 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
         return ObjectKind.TYPE;
     }
 
-    /** Returns the user-defined types that occur in a list of types. */
+    /** Returns the enums that occur in a list of types, at any level. */
     public static List<TypeDef> usedBy(List<SqlType> types) {
         return types.stream()
-                .map(SqlType::baseType)
+                .flatMap(SqlType::withNestedTypes)
                 .filter(type -> type.kind() == TypeKind.ENUM)
                 .map(type -> new TypeDef(type.enumDef()))
                 .toList();
     }
 
-    /** Returns the address of the user-defined type that a type is or has as its element, if any. */
+    /** Returns the address of the object that defines a type or its element type, or nothing for a built-in type. */
     public static List<ObjectAddress> addressesOf(SqlType type) {
-        return usedBy(List.of(type)).stream().map(ObjectAddress::of).toList();
+        SqlType base = type.baseType();
+        CompositeDef row = base.compositeDef();
+        if (row != null) {
+            return List.of(ObjectAddress.of(ObjectKind.valueOf(row.kind()), row.id(), 0));
+        }
+        return base.kind() == TypeKind.ENUM
+                ? List.of(ObjectAddress.of(ObjectKind.TYPE, base.enumDef().id(), 0))
+                : List.of();
+    }
+
+    /** Returns a catalog's version of an enum, a named row type or an array of one. Returns a current type itself. */
+    public static SqlType refresh(SqlType type, Catalog catalog) {
+        List<ObjectAddress> used = addressesOf(type);
+        SchemaObject found = used.isEmpty() ? null : catalog.object(used.get(0).id());
+        if (found == null) {
+            return type;
+        }
+        SqlType current = found instanceof TypeDef definition ? definition.type() : found.rowType();
+        if (current.version().equals(type.baseType().version())) {
+            return type;
+        }
+        return type.kind() == TypeKind.ARRAY ? SqlType.array(current) : current;
     }
 
     @Override
@@ -48,18 +70,5 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
     @Override
     public TypeDef withName(ObjectName newName) {
         return new TypeDef(definition.withName(newName.schema(), newName.name()));
-    }
-
-    /** Returns whether a column type is this type or an array of it. */
-    public boolean isUsedBy(SqlType columnType) {
-        return columnType.baseType().equals(type());
-    }
-
-    /** Returns the column type with this version of the definition, or the same instance if it needs no change. */
-    public SqlType refresh(SqlType columnType) {
-        if (!isUsedBy(columnType) || columnType.baseType().enumDef().equals(definition)) {
-            return columnType;
-        }
-        return columnType.kind() == TypeKind.ARRAY ? SqlType.array(type()) : type();
     }
 }

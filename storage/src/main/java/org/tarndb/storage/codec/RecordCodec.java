@@ -1,5 +1,6 @@
 package org.tarndb.storage.codec;
 
+import org.tarndb.storage.format.ImplementedBy;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
@@ -95,6 +96,8 @@ public final class RecordCodec {
                     type.getEnumConstants()[0]);
         } else if (type.isAnnotationPresent(StoredAs.class)) {
             return substitute(type, type.getAnnotation(StoredAs.class).value());
+        } else if (type.isAnnotationPresent(ImplementedBy.class)) {
+            return codec(Class.forName(type.getAnnotation(ImplementedBy.class).value()));
         } else if (type.isSealed()) {
             return sealed(type);
         } else if (type.isRecord()) {

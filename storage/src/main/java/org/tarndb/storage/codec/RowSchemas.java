@@ -165,12 +165,21 @@ public final class RowSchemas {
         return next(lastColumnId + 1, changed);
     }
 
-    /** Returns a copy in which each type is replaced by an equal one, such as a newer version of an enum. */
-    public RowSchemas withEqualTypes(UnaryOperator<SqlType> mapper) {
-        List<Column> changed = columns.stream()
-                .map(column -> new Column(column.id(), mapper.apply(column.type()), column.missingValue()))
+    /** Returns a copy in which user-defined types are replaced by newer versions, which can read the same rows. */
+    public RowSchemas withNewerTypes(UnaryOperator<SqlType> mapper) {
+        List<Column> changed = new ArrayList<>();
+        for (Column column : columns) {
+            SqlType type = mapper.apply(column.type());
+            changed.add(new Column(column.id(), type, Casts.cast(column.missingValue(), column.type(), type)));
+        }
+        List<OldSchema> history = oldSchemas.stream()
+                .map(schema -> new OldSchema(
+                        schema.schemaId(),
+                        schema.columns().stream()
+                                .map(column -> new StoredColumn(column.id(), mapper.apply(column.type())))
+                                .toList()))
                 .toList();
-        return new RowSchemas(schemaId, lastColumnId, changed, oldSchemas);
+        return new RowSchemas(schemaId, lastColumnId, changed, history);
     }
 
     public RowSchemas withoutColumn(int ordinal) {

@@ -1,5 +1,9 @@
 package org.tarndb.storage.type;
 
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.nio.ByteBuffer;
+import java.io.ByteArrayOutputStream;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.StringJoiner;
@@ -18,6 +22,9 @@ final class ArrayType extends NestedType {
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
     private static final Pattern BOUNDS = Pattern.compile("(?:\\[[-+\\d:]+])++\\s*=");
+
+    private static final int VALUE = 1;
+    private static final int NULL = 2;
 
     private final SqlType element;
 
@@ -126,6 +133,45 @@ final class ArrayType extends NestedType {
     @Override
     boolean includes(SqlType other) {
         return other.kind() == kind() && Casts.isIdentity(other.element(), element);
+    }
+
+    @Override
+    byte[] write(Object value, boolean asKey) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        int position = 0;
+        for (Object element : elements(value)) {
+            SqlType type = typeAt(position++);
+            out.write(element == null ? NULL : VALUE);
+            if (element != null) {
+                byte[] bytes = asKey ? type.encodeKey(element) : type.encode(element);
+                if (type.width() > 0) {
+                    out.writeBytes(bytes);
+                } else {
+                    Encodings.writeDelimited(out, bytes);
+                }
+            }
+        }
+        return out.toByteArray();
+    }
+
+    @Override
+    List<@Nullable Object> read(ByteBuffer in, boolean asKey) {
+        List<@Nullable Object> elements = new ArrayList<>();
+        while (in.hasRemaining()) {
+            elements.add(in.get() == NULL ? null : readElement(in, typeAt(elements.size()), asKey));
+        }
+        return elements;
+    }
+
+    private static Object readElement(ByteBuffer in, SqlType type, boolean asKey) {
+        byte[] bytes;
+        if (type.width() > 0) {
+            bytes = new byte[asKey ? type.keyWidth() : type.width()];
+            in.get(bytes);
+        } else {
+            bytes = Encodings.readDelimited(in);
+        }
+        return asKey ? type.decodeKey(bytes) : type.decode(bytes, 0, bytes.length);
     }
 
     @Override

@@ -62,11 +62,11 @@ final class EnumType extends LongType {
 
     @Override
     public String toString() {
-        return (definition.schema().equals("public") ? "" : quote(definition.schema()) + ".")
-                + quote(definition.name());
+        return printName(definition.schema(), definition.name());
     }
 
-    private static String quote(String name) {
-        return name.matches("[a-z_][a-z0-9_]*") ? name : '"' + name.replace("\"", "\"\"") + '"';
+    @Override
+    public Object version() {
+        return definition;
     }
 }

@@ -10,9 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A type whose values are lists of other values. Lists compare element by element, and NULL sorts last. */
 abstract class NestedType extends SqlType {
-    private static final int VALUE = 1;
-    private static final int NULL = 2;
-
     NestedType(TypeKind kind) {
         super(kind);
     }
@@ -63,13 +60,13 @@ abstract class NestedType extends SqlType {
     }
 
     @Override
-    final Object convert(Object value, SqlType from, ZoneId zone) {
+    Object convert(Object value, SqlType from, ZoneId zone) {
         return mapWithinLimit(
                 value, (element, i) -> Casts.convert(element, ((NestedType) from).typeAt(i), typeAt(i), zone));
     }
 
     @Override
-    final Object constrain(Object value, boolean truncate) {
+    Object constrain(Object value, boolean truncate) {
         return mapWithinLimit(value, (element, i) -> typeAt(i).constrain(element, truncate));
     }
 
@@ -131,41 +128,18 @@ abstract class NestedType extends SqlType {
         return read(ByteBuffer.wrap(key), true);
     }
 
-    private byte[] write(Object value, boolean asKey) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        int position = 0;
-        for (Object element : elements(value)) {
-            SqlType type = typeAt(position++);
-            out.write(element == null ? NULL : VALUE);
-            if (element != null) {
-                byte[] bytes = asKey ? type.encodeKey(element) : type.encode(element);
-                if (type.width() > 0) {
-                    out.writeBytes(bytes);
-                } else {
-                    Encodings.writeDelimited(out, bytes);
-                }
-            }
-        }
-        return out.toByteArray();
+    abstract byte[] write(Object value, boolean asKey);
+
+    abstract List<@Nullable Object> read(ByteBuffer in, boolean asKey);
+
+    @Override
+    public final Stream<SqlType> withNestedTypes() {
+        return Stream.concat(Stream.of(this), children().flatMap(SqlType::withNestedTypes));
     }
 
-    private List<@Nullable Object> read(ByteBuffer in, boolean asKey) {
-        List<@Nullable Object> elements = new ArrayList<>();
-        while (in.hasRemaining()) {
-            elements.add(in.get() == NULL ? null : readElement(in, typeAt(elements.size()), asKey));
-        }
-        return elements;
-    }
-
-    private static Object readElement(ByteBuffer in, SqlType type, boolean asKey) {
-        byte[] bytes;
-        if (type.width() > 0) {
-            bytes = new byte[asKey ? type.keyWidth() : type.width()];
-            in.get(bytes);
-        } else {
-            bytes = Encodings.readDelimited(in);
-        }
-        return asKey ? type.decodeKey(bytes) : type.decode(bytes, 0, bytes.length);
+    @Override
+    public final Object version() {
+        return List.of(this, children().map(SqlType::version).toList());
     }
 
     @Override

@@ -1,26 +1,40 @@
 package org.tarndb.storage.type;
 
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The anonymous type of a row constructor or a whole-row reference. */
+/** A named row type, or the anonymous type {@code record}. Two versions of a named type are different types. */
 final class RowType extends NestedType {
-    private final List<Field> fields;
+    /** The last byte of an encoded value. It sorts after every field number, so that NULL fields sort last. */
+    private static final byte END = -1;
 
-    RowType(List<Field> fields) {
+    private final List<Field> fields;
+    private final @Nullable CompositeDef definition;
+
+    RowType(List<Field> fields, @Nullable CompositeDef definition) {
         super(TypeKind.ROW);
         this.fields = List.copyOf(fields);
+        this.definition = definition;
     }
 
     @Override
     public List<Field> fields() {
         return fields;
+    }
+
+    @Override
+    public @Nullable CompositeDef compositeDef() {
+        return definition;
     }
 
     @Override
@@ -35,29 +49,84 @@ final class RowType extends NestedType {
 
     @Override
     Object identity() {
-        return fields;
+        return definition == null ? fields : definition;
     }
 
     @Override
     public SqlType unconstrained() {
-        return row(fields.stream()
-                .map(field -> new Field(field.name(), field.type().unconstrained()))
-                .toList());
+        return definition != null
+                ? this
+                : row(fields.stream()
+                        .map(field -> new Field(field.name(), field.type().unconstrained()))
+                        .toList());
     }
 
     @Override
     Object input(String text, ZoneId zone) {
-        throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "input of anonymous composite types is not supported");
+        if (definition == null) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "input of anonymous composite types is not supported");
+        }
+        int at = skipSpaces(text, 0);
+        require(text.startsWith("(", at++), text, "Missing left parenthesis.");
+        List<@Nullable Object> values = new ArrayList<>();
+        for (Field field : fields) {
+            require(values.isEmpty() || text.startsWith(",", at++), text, "Too few columns.");
+            StringBuilder content = new StringBuilder();
+            int start = at;
+            at = readField(text, start, content);
+            values.add(at == start ? null : field.type().parse(content.toString(), zone));
+        }
+        require(text.startsWith(")", at), text, "Too many columns.");
+        require(skipSpaces(text, at + 1) == text.length(), text, "Junk after right parenthesis.");
+        return constrainFields(values, false);
+    }
+
+    /** Appends the unescaped text of the field that starts at an offset, and returns the offset of its delimiter. */
+    private static int readField(String text, int start, StringBuilder content) {
+        boolean quoted = false;
+        for (int at = start; ; at++) {
+            require(at < text.length(), text, "Unexpected end of input.");
+            char c = text.charAt(at);
+            if (!quoted && (c == ',' || c == ')')) {
+                return at;
+            } else if (c == '\\' || (quoted && text.startsWith("\"\"", at))) {
+                require(++at < text.length(), text, "Unexpected end of input.");
+                content.append(text.charAt(at));
+            } else if (c == '"') {
+                quoted = !quoted;
+            } else {
+                content.append(c);
+            }
+        }
+    }
+
+    private static int skipSpaces(String text, int start) {
+        int at = start;
+        while (at < text.length() && isSpace(text.charAt(at))) {
+            at++;
+        }
+        return at;
+    }
+
+    private static void require(boolean condition, String text, String detail) {
+        if (!condition) {
+            throw new TarnException(
+                            ErrorCode.INVALID_TEXT_REPRESENTATION, "malformed record literal: " + Casts.quote(text))
+                    .withDetail(detail);
+        }
     }
 
     @Override
     public String format(Object value, ZoneId zone) {
-        StringJoiner text = new StringJoiner(",", "(", ")");
+        StringBuilder text = new StringBuilder("(");
         for (int i = 0; i < fields.size(); i++) {
             Object field = elements(value).get(i);
-            text.add(field == null ? "" : quote(typeAt(i).format(field, zone)));
+            text.append(i == 0 ? "" : ",");
+            // Each level of nesting doubles the quotes.
+            ResultSize.append(text, field == null ? "" : quote(typeAt(i).format(field, zone)));
         }
-        return text.toString();
+        return text.append(')').toString();
     }
 
     private static String quote(String text) {
@@ -66,17 +135,88 @@ final class RowType extends NestedType {
 
     @Override
     boolean canConvert(SqlType from) {
-        return matchesFields(from, Casts::exists);
+        CompositeDef source = from.compositeDef();
+        return definition != null && source != null
+                ? source.id() == definition.id()
+                : matchesFields(from, Casts::exists);
+    }
+
+    /** Matches the fields by number between two versions of a named type, and otherwise by position. */
+    @Override
+    Object convert(Object value, SqlType from, ZoneId zone) {
+        CompositeDef source = from.compositeDef();
+        if (definition == null) {
+            return super.convert(value, from, zone);
+        } else if (source == null) {
+            return constrainFields(super.convert(value, from, zone), false);
+        }
+        List<@Nullable Object> values = new ArrayList<>();
+        for (int i = 0; i < fields.size(); i++) {
+            int old = source.positionOf(definition.numberOf(i));
+            values.add(
+                    old < 0
+                            ? null
+                            : Casts.cast(elements(value).get(old), from.fields().get(old).type(), typeAt(i), zone));
+        }
+        return values;
+    }
+
+    /** The modifiers of the fields are part of a named type, so each of its values already satisfies them. */
+    @Override
+    Object constrain(Object value, boolean truncate) {
+        return definition == null ? constrainFields(value, truncate) : value;
+    }
+
+    private Object constrainFields(Object value, boolean truncate) {
+        return super.constrain(value, truncate);
     }
 
     @Override
     boolean includes(SqlType other) {
-        return matchesFields(other, Casts::isIdentity);
+        return (definition == null || other.compositeDef() == null) && matchesFields(other, Casts::isIdentity);
     }
 
     private boolean matchesFields(SqlType other, BiPredicate<SqlType, SqlType> test) {
         return other instanceof RowType row
                 && row.fields.size() == fields.size()
                 && IntStream.range(0, fields.size()).allMatch(i -> test.test(row.typeAt(i), typeAt(i)));
+    }
+
+    /** Writes the number and the delimited value of each field that is not NULL. */
+    @Override
+    byte[] write(Object value, boolean asKey) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (int i = 0; i < fields.size(); i++) {
+            Object field = elements(value).get(i);
+            if (field != null) {
+                out.writeBytes(Encodings.encodeLong(definition == null ? i : definition.numberOf(i), Short.BYTES));
+                Encodings.writeDelimited(out, asKey ? typeAt(i).encodeKey(field) : typeAt(i).encode(field));
+            }
+        }
+        out.write(END);
+        return out.toByteArray();
+    }
+
+    @Override
+    List<@Nullable Object> read(ByteBuffer in, boolean asKey) {
+        @Nullable Object[] values = new @Nullable Object[fields.size()];
+        while (in.get(in.position()) != END) {
+            int i = definition == null ? in.getChar() : definition.positionOf(in.getChar());
+            byte[] bytes = Encodings.readDelimited(in);
+            if (i >= 0) {
+                values[i] = asKey ? typeAt(i).decodeKey(bytes) : typeAt(i).decode(bytes, 0, bytes.length);
+            }
+        }
+        return Arrays.asList(values);
+    }
+
+    @Override
+    public String shortName() {
+        return definition == null ? super.shortName() : definition.name();
+    }
+
+    @Override
+    public String toString() {
+        return definition == null ? super.toString() : printName(definition.schema(), definition.name());
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.storage.type;
 
+import java.util.stream.Stream;
+import org.tarndb.storage.format.ImplementedBy;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -60,10 +62,13 @@ public abstract class SqlType {
     static final long OBJECT_BYTES = 24;
 
     /** A domain of the catalog. Its values have the base type. */
-    public interface Domain {}
+    @ImplementedBy("org.tarndb.storage.catalog.DomainDef$Use")
+    public interface Domain {
+        long oid();
+    }
 
     /** A field of a row type. */
-    public record Field(String name, SqlType type, @Nullable Domain domain) {
+    public record Field(@Stored(1) String name, @Stored(2) SqlType type, @Stored(value = 3, nullable = true) @Nullable Domain domain) {
         public Field(String name, SqlType type) {
             this(name, type, null);
         }
@@ -76,7 +81,8 @@ public abstract class SqlType {
             @Stored(3) int scale,
             @Stored(value = 4, nullable = true) @Nullable SqlType element,
             @Stored(value = 5, nullable = true) @Nullable EnumDef enumDef,
-            @Stored(6) boolean vector)
+            @Stored(6) boolean vector,
+@Stored(value = 7, nullable = true) @Nullable CompositeDef compositeDef)
             implements Supplier<SqlType> {
         StoredType(SqlType type) {
             this(
@@ -85,7 +91,8 @@ public abstract class SqlType {
                     type.scale,
                     type.kind == TypeKind.ARRAY ? type.element() : null,
                     type.kind == TypeKind.ENUM ? type.enumDef() : null,
-                    type.lowerBound() == 0);
+                    type.lowerBound() == 0,
+type.compositeDef());
         }
 
         @Override
@@ -93,6 +100,9 @@ public abstract class SqlType {
             if (element != null) {
                 return vector ? ArrayType.vector(element) : array(element);
             }
+            if (compositeDef != null) {
+return composite(compositeDef);
+}
             return enumDef != null ? enumOf(enumDef) : of(kind, modifier - 1, scale);
         }
     }
@@ -176,8 +186,13 @@ public abstract class SqlType {
         return 1;
     }
 
+    /** Returns an anonymous row type. */
     public static SqlType row(List<Field> fields) {
-        return new RowType(fields);
+        return new RowType(fields, null);
+    }
+
+    public static SqlType composite(CompositeDef definition) {
+        return new RowType(definition.fields(), definition);
     }
 
     public static SqlType enumOf(EnumDef definition) {
@@ -226,6 +241,21 @@ public abstract class SqlType {
         throw new IllegalStateException(this + " is not an enum type");
     }
 
+    /** Returns the definition of a named row type, or null for any other type. */
+    public @Nullable CompositeDef compositeDef() {
+        return null;
+    }
+
+    /** Returns this type, followed by the types of its elements and fields at all levels. */
+    public Stream<SqlType> withNestedTypes() {
+        return Stream.of(this);
+    }
+
+    /** Returns a key that differs if the types do, and also between the versions of an enum, which are equal types. */
+    public Object version() {
+        return this;
+    }
+
     /** Returns the element type if this is an array type, and otherwise this type. */
     public final SqlType baseType() {
         return kind == TypeKind.ARRAY ? element() : this;
@@ -233,7 +263,7 @@ public abstract class SqlType {
 
     /** Returns whether the type exists only in expressions, so that a column or an index key cannot have it. */
     public final boolean isPseudoType() {
-        return baseType().kind == TypeKind.ROW
+        return (baseType().kind == TypeKind.ROW && baseType().compositeDef() == null)
                 || baseType().kind == TypeKind.UNKNOWN
                 || baseType().kind == TypeKind.OID_ALIAS;
     }
@@ -408,6 +438,15 @@ public abstract class SqlType {
     @Override
     public String toString() {
         return kind.sqlName() + precisionSuffix();
+    }
+
+    /** Returns the name of a user-defined type for messages. */
+    static String printName(String schema, String name) {
+        return (schema.equals("public") ? "" : quoteName(schema) + ".") + quoteName(name);
+    }
+
+    private static String quoteName(String name) {
+        return name.matches("[a-z_][a-z0-9_]*") ? name : '"' + name.replace("\"", "\"\"") + '"';
     }
 
     final String precisionSuffix() {

@@ -48,7 +48,7 @@ public enum TypeKind {
     ENUM("USER-DEFINED", "anyenum", LONG, 'E', 0, 0, 4),
     /** {@code List} of nullable elements, which is never modified. */
     ARRAY("ARRAY", "anyarray", OBJECT, 'A', 0, 0, -1),
-    /** {@code List} of nullable field values, which is never modified. Columns cannot have this type. */
+    /** {@code List} of nullable field values, which is never modified. A column needs a named row type. */
     ROW("record", "record", OBJECT, 'P', 2249, 2287, -1),
     /** {@code String}: the text of a literal whose type is not resolved yet. Columns cannot have this type. */
     UNKNOWN("unknown", "unknown", OBJECT, 'X', 705, 0, -2),

@@ -91,6 +91,10 @@ public final class TypeOids {
         if (base.kind() == TypeKind.ENUM) {
             return (int) ofObject(base.enumDef().id()) + (array ? 1 : 0);
         }
+        CompositeDef composite = base.compositeDef();
+        if (composite != null) {
+            return (int) ofObject(composite.id()) + (array ? 1 : 0);
+        }
         return array ? entry(base).arrayOid : entry(base).oid;
     }
 

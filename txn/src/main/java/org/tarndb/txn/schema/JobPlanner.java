@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.storage.catalog.CompositeTypeDef;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -158,8 +159,8 @@ final class JobPlanner {
         // The job embeds the types of the columns, which must therefore not change.
         Stream.of(committed, target)
                 .flatMap(table -> table.columns().stream())
-                .flatMap(column -> column.typeDefinitions().stream())
-                .map(type -> statement.catalog().object(type.id()))
+                .flatMap(ColumnDef::embeddedTypeIds)
+                .map(statement.catalog()::object)
                 .filter(Objects::nonNull)
                 .forEach(type -> schema.lock(type, LockMode.ACCESS_SHARE));
         RowConversion conversion = new RowConversion(
@@ -205,6 +206,8 @@ final class JobPlanner {
                         .forEach(used -> addType(catalog, used, types));
             }
             types.put(id, type);
+        } else if (type != null && type.hasRowType()) {
+            types.putIfAbsent(id, CompositeTypeDef.of(Objects.requireNonNull(type.rowType().compositeDef())));
         }
     }
 

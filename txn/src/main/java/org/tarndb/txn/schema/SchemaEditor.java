@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.storage.catalog.ColumnDef;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -244,25 +245,45 @@ public final class SchemaEditor {
         }
     }
 
-    /** Locks the objects whose definitions embed a domain, and returns them. This excludes the tables' writers (S1). */
-    public Set<SchemaObject> lockUsersOf(DomainDef domain) {
+    /** Locks the objects that may embed a domain or row type, and returns them. This excludes the tables' writers (S1). */
+    public Set<SchemaObject> lockUsersOf(SchemaObject type) {
         Set<SchemaObject> users = new LinkedHashSet<>();
-        for (SchemaObject user : statement.catalog().usersOf(ObjectAddress.of(domain))) {
-            lock(user);
-            users.add(user);
-            if (user instanceof DomainDef derived
-                    && derived.value().typeDefinitions().stream().anyMatch(base -> base.id() == domain.id())) {
-                users.addAll(lockUsersOf(derived));
-            }
-        }
+        lockUsersOf(type, users);
         return users;
     }
 
-    private void putObject(SchemaObject object) {
-        if (object instanceof DomainDef domain) {
-            lockUsersOf(domain);
+    private void lockUsersOf(SchemaObject type, Set<SchemaObject> users) {
+        for (SchemaObject user : statement.catalog().usersOf(ObjectAddress.of(type))) {
+            boolean embeds = (user instanceof DomainDef domain ? List.of(domain.value()) : user.columns())
+                    .stream().anyMatch(column -> column.containsType(type.id()));
+            if ((embeds || type instanceof DomainDef) && users.add(user)) {
+                lock(user);
+                if (embeds) {
+                    lockUsersOf(user, users);
+                }
+            }
         }
-        statement.changeCatalog(new CatalogChange.PutObject(object));
+    }
+
+    /** Applies a change to an object, and to the definitions that embed it as a type. */
+    private void changeType(long id, CatalogChange change) {
+        Catalog catalog = statement.catalog();
+        SchemaObject before = catalog.object(id);
+        Set<SchemaObject> users = Set.of();
+        if (before instanceof DomainDef) {
+            users = lockUsersOf(before);
+        } else if (before != null
+                && before.hasRowType()
+                && !catalog.usersOf(ObjectAddress.of(before)).isEmpty()) {
+            users = new RowTypeChange(this, before, change.applyTo(catalog).containerOf(ObjectAddress.of(before)))
+                    .prepare();
+        }
+        statement.changeCatalog(change);
+        users.forEach(user -> statement.catalog().containerOf(ObjectAddress.of(user)).columns().forEach(ColumnDef::checkTypeSize));
+    }
+
+    private void putObject(SchemaObject object) {
+        changeType(object.id(), new CatalogChange.PutObject(object));
         if (object instanceof SequenceDef sequence) {
             transaction.context().sequences.register(sequence, transaction.id());
         }
@@ -419,7 +440,7 @@ public final class SchemaEditor {
     }
 
     void changeTable(long tableId, TableChange change) {
-        statement.changeCatalog(new CatalogChange.AlterTable(tableId, change));
+        changeType(tableId, new CatalogChange.AlterTable(tableId, change));
     }
 
     private static void requireSchema(Catalog catalog, String name) {

@@ -1,5 +1,7 @@
 package org.tarndb.txn.statement;
 
+import java.util.List;
+import org.tarndb.storage.catalog.TypeDef;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.SortedMap;
@@ -186,10 +188,10 @@ public final class RunningStatement {
 
     /** Returns whether every enum label of a table still denotes the same value. */
     private static boolean keepsLabels(TableDef planned, TableDef current) {
-        for (int i = 0; i < planned.columns().size(); i++) {
-            SqlType type = planned.columns().get(i).type().baseType();
-            if (type.kind() == TypeKind.ENUM
-                    && !current.columns().get(i).type().baseType().enumDef().includes(type.enumDef())) {
+        List<TypeDef> before = TypeDef.usedBy(List.of(planned.rowType()));
+        List<TypeDef> after = TypeDef.usedBy(List.of(current.rowType()));
+        for (int i = 0; i < before.size(); i++) {
+            if (!after.get(i).definition().includes(before.get(i).definition())) {
                 return false;
             }
         }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.storage.catalog.DomainDef;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -215,6 +216,8 @@ class StoredFormatTest {
             return raw.getEnumConstants()[random.nextInt(raw.getEnumConstants().length)];
         } else if (raw == SqlType.class) {
             return randomType(random);
+        } else if (raw == SqlType.Domain.class) {
+            return randomValue(DomainDef.Use.class, random);
         } else if (raw == TableDef.class) {
             return randomTable(random);
         } else if (raw == TableChange.AddColumn.class) {
@@ -257,7 +260,7 @@ class StoredFormatTest {
         return switch (kind) {
             case ENUM -> SqlType.enumOf(EnumDef.of(5, "s", "e", List.of("a", "b")));
             case ARRAY -> random.nextBoolean() ? SqlType.INT2VECTOR : SqlType.array(SqlType.varchar(3));
-            case ROW -> SqlType.decimal(20, 3); // Columns cannot have a row type.
+            case ROW -> randomTable(random).rowType();
             default -> SqlType.of(kind);
         };
     }

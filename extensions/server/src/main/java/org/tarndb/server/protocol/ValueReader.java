@@ -1,5 +1,7 @@
 package org.tarndb.server.protocol;
 
+import org.tarndb.storage.type.TypeOids;
+import org.tarndb.storage.type.Casts;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
@@ -79,7 +81,8 @@ public final class ValueReader {
                 yield type.parse(readText(data), zone);
             }
             case ARRAY -> readArray(data, type, zone);
-            case CHAR, VARCHAR, TEXT, JSON, ENUM, UNKNOWN, ROW, OID_ALIAS -> type.parse(readText(data), zone);
+            case ROW -> readRow(data, type, zone);
+            case CHAR, VARCHAR, TEXT, JSON, ENUM, UNKNOWN, OID_ALIAS -> type.parse(readText(data), zone);
             default -> type.receive(data);
         };
         require(!data.hasRemaining(), type);
@@ -147,12 +150,37 @@ public final class ValueReader {
         }
         List<@Nullable Object> values = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            int length = data.getInt();
-            require(length >= -1 && length <= data.remaining(), type);
-            values.add(length < 0 ? null : readBinary(data.slice(data.position(), length), type.element(), zone));
-            data.position(data.position() + Math.max(0, length));
+            values.add(readElement(data, type.element(), zone));
         }
         return values;
+    }
+
+    private static Object readRow(ByteBuffer data, SqlType type, ZoneId zone) {
+        if (type.isPseudoType()) {
+            return type.parse("", zone); // Throws the same error as for the text format.
+        }
+        if (data.getInt() != type.fields().size()) {
+            throw new TarnException(ErrorCode.DATATYPE_MISMATCH, "wrong number of columns for type " + type);
+        }
+        List<@Nullable Object> values = new ArrayList<>();
+        for (SqlType.Field field : type.fields()) {
+            // As in PostgreSQL, only the OIDs of built-in types are checked, because others differ between databases.
+            SqlType sent = TypeOids.builtin(data.getInt());
+            if (sent != null && field.domain() == null && TypeOids.of(sent) != TypeOids.of(field.type())) {
+                throw new TarnException(
+                        ErrorCode.DATATYPE_MISMATCH, "binary data has type " + sent + " instead of " + field.type());
+            }
+            values.add(Casts.assign(readElement(data, field.type(), zone), field.type().unconstrained(), field.type(), field.name(), zone));
+        }
+        return values;
+    }
+
+    private static @Nullable Object readElement(ByteBuffer data, SqlType type, ZoneId zone) {
+        int length = data.getInt();
+        require(length >= -1 && length <= data.remaining(), type);
+        Object value = length < 0 ? null : readBinary(data.slice(data.position(), length), type, zone);
+        data.position(data.position() + Math.max(0, length));
+        return value;
     }
 
     private static void require(boolean valid, SqlType type) {

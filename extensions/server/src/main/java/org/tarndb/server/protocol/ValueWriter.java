@@ -106,7 +106,8 @@ public final class ValueWriter {
         out.int32(fields.size());
         for (int i = 0; i < fields.size(); i++) {
             SqlType type = fields.get(i).type();
-            write(out.int32(TypeOids.of(type)), type, values.get(i), true, zone);
+            SqlType.Domain domain = fields.get(i).domain();
+            write(out.int32(domain == null ? TypeOids.of(type) : (int) domain.oid()), type, values.get(i), true, zone);
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.table;
 
+import org.tarndb.storage.type.CompositeDef;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -64,13 +65,17 @@ final class TableIdentity {
     private String textForms() {
         StringJoiner forms = new StringJoiner(",");
         for (FileColumn column : schema.columns()) {
-            SqlType type = column.sqlType().baseType();
-            if (type.kind() == TypeKind.ENUM) {
-                forms.add(column.fieldId() + "="
-                        + SqlType.array(SqlType.TEXT).format(type.enumDef().labels(), ZoneOffset.UTC)
-                        + type.enumDef().keys());
-            } else if (column.fileType() == FileType.FORMATTED && type.kind() == TypeKind.REAL) {
-                forms.add(column.fieldId() + "=" + type);
+            for (SqlType type : column.sqlType().withNestedTypes().toList()) {
+                CompositeDef row = type.compositeDef();
+                if (type.kind() == TypeKind.ENUM) {
+                    forms.add(column.fieldId() + "="
+                            + SqlType.array(SqlType.TEXT).format(type.enumDef().labels(), ZoneOffset.UTC)
+                            + type.enumDef().keys());
+                } else if (row != null) {
+                    forms.add(column.fieldId() + "=" + row.fields().size() + row.droppedNumbers());
+                } else if (column.fileType() == FileType.FORMATTED && type.kind() == TypeKind.REAL) {
+                    forms.add(column.fieldId() + "=" + type);
+                }
             }
         }
         return forms.toString();

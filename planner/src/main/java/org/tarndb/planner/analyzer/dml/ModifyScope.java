@@ -131,7 +131,7 @@ final class ModifyScope {
                                     Literal.ofNull(value.type()),
                                     value.type())));
         }
-        return new Relation(name, null, null, null, columns, List.of(exists));
+        return new Relation(name, null, null, null, columns, List.of(exists), target.rowType());
     }
 
     /**

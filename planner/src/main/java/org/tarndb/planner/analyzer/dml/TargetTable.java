@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.dml;
 
+import org.tarndb.planner.expr.ColumnRef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -69,8 +70,9 @@ public final class TargetTable {
         List<ColumnValue> checks = new ArrayList<>();
         for (int i = 0; i < table.columns().size(); i++) {
             ColumnDef column = column(i);
-            if (column.domain() != null && column.domain().hasConstraints()) {
-                checks.add(new ColumnValue(i, DomainBinder.checkColumn(column, i, context)));
+            Expr check = DomainBinder.checkColumn(column, i, context);
+            if (!(check instanceof ColumnRef)) {
+                checks.add(new ColumnValue(i, check));
             }
             if (column.isGenerated()) {
                 Expression node = new SqlParser().parseExpression(Objects.requireNonNull(column.defaultSql()));

@@ -1,5 +1,8 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.planner.expr.RowField;
+import org.tarndb.planner.analyzer.References;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -129,7 +132,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 alias,
                 node.alias() == null ? name.schema() : null,
                 node,
-                (ViewDef) relation,
+                names.find(node.name()) instanceof ViewDef ? relation.rowType() : null,
                 environment);
     }
 
@@ -191,12 +194,21 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
 
     @Override
     public FromItem visitTableFunction(TableFunction node) {
-        return FromItem.of(
-                new TableFunctionAnalyzer(lateral, node).analyze(),
-                FromItem.alias(node.alias(), node.name()),
-                null,
-                node,
-                environment);
+        AnalyzedQuery query = new TableFunctionAnalyzer(lateral, node).analyze();
+        TableAlias alias = FromItem.alias(node.alias(), node.name());
+        References references = environment.context().references();
+        SqlType rowType = null;
+        for (int i = 0; i < query.columns().size(); i++) {
+            if (query.columns().get(i).expr() instanceof RowField field) {
+                SqlType row = field.row().type();
+                references.addExpansion(row);
+                if (i < alias.columns().size()) {
+                    references.addField(row, query.columns().get(i).label());
+                }
+                rowType = !row.isPseudoType() && row.fields().size() == query.columns().size() ? row : null;
+            }
+        }
+        return FromItem.of(query, alias, null, node, rowType, environment);
     }
 
     @Override

@@ -33,13 +33,13 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
         return of(query, alias, schema, source, null, environment);
     }
 
-    /** Creates an item whose whole-row value has the field names of {@code view}, unless that is null. */
+    /** Creates an item whose whole-row value has a named type, unless that is null. */
     static FromItem of(
             AnalyzedQuery query,
             @Nullable TableAlias alias,
             @Nullable String schema,
             @Nullable TableReference source,
-            @Nullable ViewDef view,
+            @Nullable SqlType rowType,
             Environment environment) {
         List<OutputColumn> columns = RowScope.rename(
                 OutputColumn.references(OutputColumn.columns(query.columns()), 0),
@@ -48,7 +48,7 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
         values.add(Literal.TRUE);
         List<Expr> hidden = List.of(new ColumnRef(columns.size(), SqlType.BOOLEAN, false));
         Relation relation =
-                new Relation(alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, view);
+                new Relation(alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, () -> rowType);
         return new FromItem(
                 environment.subqueries().project(query.input(), values), new RowScope().add(relation, false), false);
     }

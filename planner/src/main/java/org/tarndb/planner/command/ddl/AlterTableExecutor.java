@@ -115,7 +115,7 @@ final class AlterTableExecutor {
     }
 
     /** Returns the order in which PostgreSQL runs an action, regardless of its position in the statement. */
-    private static int pass(AlterTableAction action) {
+    static int pass(AlterTableAction action) {
         if (action instanceof AlterTableAction.DropColumn
                 || action instanceof AlterTableAction.DropConstraint
                 || action instanceof AlterTableAction.DropDefault

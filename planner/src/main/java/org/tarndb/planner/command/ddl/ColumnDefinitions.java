@@ -1,5 +1,10 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.SchemaObject;
+import java.util.HashSet;
+import java.util.Set;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.LinkedHashMap;
@@ -108,7 +113,34 @@ final class ColumnDefinitions {
         if (typed.type().isPseudoType()) {
             throw StatementErrors.unsupported("a column of type " + typed.type(), name);
         }
-        return ddl.lockType(typed, table);
+        SchemaObject owner = ddl.catalog().object(table);
+        if (owner != null && typed.containsType(owner.id())) {
+            throw errorAt(
+                    name,
+                    ErrorCode.INVALID_TABLE_DEFINITION,
+                    "composite type " + table + " cannot be made a member of itself");
+        }
+        ddl.lockType(typed, table);
+        if (owner != null && reads(typed.typeAddresses(), owner, new HashSet<>())) {
+            throw StatementErrors.unsupported("using the row type of a view that depends on " + owner.describe(), name);
+        }
+        return typed;
+    }
+
+    /** Returns whether a view or type needs an object in order to exist, so that a dump could not create it first. */
+    private boolean reads(List<ObjectAddress> addresses, SchemaObject object, Set<Long> visited) {
+        return addresses.stream()
+                .flatMap(address -> Stream.ofNullable(ddl.catalog().object(address.id())))
+                .filter(used -> visited.add(used.id()))
+                .anyMatch(used -> used.id() == object.id()
+                        || reads(
+                                ddl.catalog().dependenciesOf(used).stream()
+                                        .filter(edge -> edge.type() == Dependency.Type.NORMAL
+                                                && (edge.dependent().kind() == ObjectKind.COLUMN || !edge.dependent().kind().isPart()))
+                                        .map(Dependency::referenced)
+                                        .toList(),
+                                object,
+                                visited));
     }
 
     ColumnDef withIdentity(ColumnDef column, ColumnDefinition.Identity identity) {

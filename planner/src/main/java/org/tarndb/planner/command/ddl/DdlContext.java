@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.Objects;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
@@ -208,7 +209,14 @@ public record DdlContext(SessionControl session, StatementScope scope) {
 
     /** Keeps the type of a new column of an object from being dropped or altered concurrently, and returns the column. */
     ColumnDef lockType(ColumnDef column, ObjectName object) {
-        column.typeDefinitions().forEach(type -> lockUsed(type, object));
+        column.checkTypeSize();
+        for (long id : column.embeddedTypeIds().distinct().toList()) {
+            SchemaObject type = names().catalog().object(id);
+            if (type == null) {
+                throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "type " + column.type() + " no longer exists");
+            }
+            lockUsed(type, object);
+        }
         return column;
     }
 

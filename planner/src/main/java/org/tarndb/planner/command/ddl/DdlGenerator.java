@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.CompositeTypeDef;
+import org.tarndb.storage.type.CompositeDef;
 import static java.util.Objects.requireNonNull;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
@@ -96,6 +98,10 @@ public final class DdlGenerator {
     static String type(SqlType type) {
         if (type.kind() == TypeKind.ARRAY) {
             return type(type.element()) + "[]";
+        }
+        CompositeDef row = type.compositeDef();
+        if (row != null) {
+            return name(CompositeTypeDef.of(row));
         }
         return type.kind() == TypeKind.ENUM ? name(new TypeDef(type.enumDef())) : type.toString();
     }

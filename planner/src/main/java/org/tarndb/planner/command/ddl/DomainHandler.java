@@ -53,10 +53,7 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
     private static final int MAX_DEPTH = 32;
 
     public static void create(DdlContext ddl, CreateDomain node) {
-        ObjectName name = ddl.nameForCreate(node.name(), false);
-        if (!ddl.schema().tryReserveName(name)) {
-            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "type \"" + name + "\" already exists");
-        }
+        ObjectName name = TypeHandler.reserveName(ddl, node.name());
         ColumnDefinition declared = node.value();
         if (declared.identity() != null
                 || declared.generatedAs() != null
@@ -202,22 +199,17 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
                 : new TarnException(error.code(), "the constraint cannot be evaluated for a stored value");
     }
 
-    /** Returns whether the values of a column belong to a domain. Like PostgreSQL, rejects arrays of the domain. */
+    /** Returns whether the values of a column belong to a domain. Like PostgreSQL, rejects arrays and rows of it. */
     private static boolean holds(TableDef table, ColumnDef column, DomainDef domain) {
-        boolean inArray = false;
-        for (DomainDef.Use use : column.domain() == null
-                ? List.<DomainDef.Use>of()
-                : column.domain().chain()) {
-            inArray |= use.array();
-            if (use.definition().id() == domain.id() && inArray) {
-                throw new TarnException(
-                        ErrorCode.FEATURE_NOT_SUPPORTED,
-                        "cannot alter type \"" + domain.name() + "\" because column \"" + table.name() + "."
-                                + column.name() + "\" uses it");
-            }
-            if (use.definition().id() == domain.id()) {
-                return true;
-            }
+        DomainDef declared = column.scalarDomain();
+        if (declared != null) {
+            return declared.id() == domain.id() || holds(table, declared.value().withName(column.name()), domain);
+        }
+        if (column.containsType(domain.id())) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "cannot alter type \"" + domain.name() + "\" because column \"" + table.name() + "."
+                            + column.name() + "\" uses it");
         }
         return false;
     }

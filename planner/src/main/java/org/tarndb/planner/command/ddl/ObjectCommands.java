@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.CompositeTypeDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
@@ -206,7 +207,7 @@ public final class ObjectCommands {
         SchemaObject relation = lockToComment(
                 ddl,
                 node,
-                ddl.actualType(node.name(), node.type() == ObjectType.DOMAIN ? node.type() : ObjectType.TABLE));
+                names.find(node.name()) instanceof CompositeTypeDef ? ObjectType.TYPE : ddl.actualType(node.name(), node.type() == ObjectType.DOMAIN ? node.type() : ObjectType.TABLE));
         if (node.type() == ObjectType.COLUMN) {
             return ObjectAddress.column(relation, NameResolver.requireColumn(relation, member));
         }

@@ -34,8 +34,7 @@ abstract class ObjectHandler<T extends SchemaObject> {
 
     @SuppressWarnings("unchecked") // The filter checks the class.
     static <T extends SchemaObject> ObjectHandler<T> of(T object) {
-        return (ObjectHandler<T>) Stream.of(ObjectType.values())
-                .map(ObjectHandler::find)
+        return (ObjectHandler<T>) Stream.concat(Stream.of(ObjectType.values()).map(ObjectHandler::find), Stream.of(new CompositeTypeHandler()))
                 .filter(handler -> handler != null && handler.definition.isInstance(object))
                 .findFirst()
                 .orElseThrow();

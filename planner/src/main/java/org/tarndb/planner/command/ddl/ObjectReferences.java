@@ -46,6 +46,7 @@ class ObjectReferences implements SqlRewriter {
     ObjectReferences(NameResolver names, @Nullable Coercer coercer) {
         this.names = names;
         this.coercer = coercer;
+        uses.addAll(coercer == null ? List.of() : coercer.rowTypeUses());
     }
 
     /** Returns a rewriter of stored SQL that renames one object of the catalog. */
@@ -108,7 +109,7 @@ class ObjectReferences implements SqlRewriter {
     @Override
     public TypeName type(TypeName type) {
         SchemaObject object = BuiltinTypes.names().contains(type.builtinName()) ? null : find(type.name());
-        if (object == null || object.kind() != ObjectKind.TYPE) {
+        if (object == null || (object.kind() != ObjectKind.TYPE && !object.hasRowType())) {
             return type;
         }
         uses.add(ObjectAddress.of(object));
@@ -144,7 +145,7 @@ class ObjectReferences implements SqlRewriter {
             String schema = name.last().text();
             return untracked(literal, !Catalog.isSystemSchema(schema) && !schema.equals(Catalog.DEFAULT_SCHEMA), type);
         }
-        if (object == null || isType != (object.kind() == ObjectKind.TYPE)) {
+        if (object == null || (isType != (object.kind() == ObjectKind.TYPE) && !object.hasRowType())) {
             return untracked(literal, !isType && names.catalog().isNameInUse(names.resolveIndex(name)), type);
         }
         uses.add(ObjectAddress.of(object));

@@ -175,7 +175,7 @@ public final class TableCommands {
                 throw StatementErrors.unsupported("a column of type " + type, statement)
                         .withHint("Cast the value to text.");
             }
-            if (type.baseType().kind() == TypeKind.ROW) {
+            if (type.baseType().kind() == TypeKind.ROW && type.isPseudoType()) {
                 throw errorAt(
                         statement,
                         ErrorCode.INVALID_TABLE_DEFINITION,

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.Catalog;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -33,12 +34,18 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
     }
 
     public static void create(DdlContext ddl, CreateEnum node) {
-        ObjectName name = ddl.nameForCreate(node.name(), false);
+        ObjectName name = reserveName(ddl, node.name());
+        ddl.own(ddl.schema()
+                .createObject(id -> new TypeDef(EnumDef.of(id, name.schema(), name.name(), node.labels()))));
+    }
+
+    /** Locks the name of a new type. Throws DUPLICATE_OBJECT. */
+    static ObjectName reserveName(DdlContext ddl, QualifiedName written) {
+        ObjectName name = ddl.nameForCreate(written, false);
         if (!ddl.schema().tryReserveName(name)) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "type \"" + name + "\" already exists");
         }
-        ddl.own(ddl.schema()
-                .createObject(id -> new TypeDef(EnumDef.of(id, name.schema(), name.name(), node.labels()))));
+        return name;
     }
 
     public static void addValue(DdlContext ddl, AddEnumValue node) {
@@ -69,7 +76,7 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
         ddl.schema().replaceObject(renamed);
         for (int i = 0; i < users.size(); i++) {
             ObjectHandler.of(users.get(i))
-                    .rewriteBound(ddl, users.get(i), before.get(i), coercer -> new LabelRewriter(coercer, renamed));
+                    .rewriteBound(ddl, users.get(i), before.get(i), coercer -> new LabelRewriter(coercer, type, ddl.catalog()));
         }
     }
 
@@ -88,14 +95,14 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
         throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is not an enum");
     }
 
-    /** A rewriter that prints the literals of an enum, and of its array type, with the new labels. */
-    private record LabelRewriter(Coercer coercer, TypeDef renamed) implements SqlRewriter {
+    /** A rewriter that prints the literals of an enum, and of the types that contain it, with the new labels. */
+    private record LabelRewriter(Coercer coercer, TypeDef before, Catalog after) implements SqlRewriter {
         @Override
         public String string(String text) {
             SqlType type = coercer.typeOf(text);
-            return type == null || !renamed.isUsedBy(type)
+            return type == null || type.withNestedTypes().noneMatch(before.type()::equals)
                     ? text
-                    : renamed.refresh(type).format(type.parse(text, ZoneOffset.UTC), ZoneOffset.UTC);
+                    : TypeDef.refresh(type, after).format(type.parse(text, ZoneOffset.UTC), ZoneOffset.UTC);
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.storage.type.TypeKind;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -126,13 +127,31 @@ final class JsonFunctions implements FunctionLibrary {
         d.setReturning(
                         both("json_to_record(json) -> setof record"),
                         "Converts an object to one row. Needs a column definition list, such as `AS r (id integer)`.",
-                        a -> records(a, Collections.singletonList(a.get(0))))
+                        a -> records(a, Collections.singletonList(a.get(0)), null))
                 .acceptsNulls()
                 .stable(Input.TIME_ZONE);
         d.setReturning(
                         both("json_to_recordset(json) -> setof record"),
                         "Converts an array of objects to rows. Needs a column definition list.",
-                        a -> records(a, JsonValues.elements(a.value(0))))
+                        a -> records(a, JsonValues.elements(a.value(0)), null))
+                .stable(Input.TIME_ZONE);
+        d.scalar(
+                        both("json_populate_record(anyelement, json) -> anyelement"),
+                        "Converts an object to a row of the first argument's type, which also supplies missing fields.",
+                        JsonFunctions::populate)
+                .acceptsNulls()
+                .stable(Input.TIME_ZONE);
+        d.setReturning(
+                        both("json_populate_recordset(anyelement, json) -> setof anyelement"),
+                        "Applies `json_populate_record` to each element of an array.",
+                        a -> records(a, a.isNull(1) ? List.of() : JsonValues.elements(a.value(1)), a.get(0)))
+                .acceptsNulls()
+                .stable(Input.TIME_ZONE);
+        d.scalar(
+                        "jsonb_populate_record_valid(anyelement, jsonb) -> boolean",
+                        "Tests whether `jsonb_populate_record` can convert the object.",
+                        JsonFunctions::canPopulate)
+                .acceptsNulls()
                 .stable(Input.TIME_ZONE);
     }
 
@@ -253,12 +272,43 @@ final class JsonFunctions implements FunctionLibrary {
                 .iterator();
     }
 
-    private static Iterator<@Nullable Object[]> records(Arguments a, List<?> objects) {
-        if (a.resultType().equals(ResolvedCall.UNDEFINED_RECORD)) {
+    private static Iterator<@Nullable Object[]> records(Arguments a, List<?> objects, @Nullable Object base) {
+        SqlType type = requireRow(a.resultType());
+        return SeriesFunctions.rows(objects.stream().map(object -> JsonValues.toRow(object, type, base, a.zone())));
+    }
+
+    private static @Nullable Object populate(Arguments a) {
+        SqlType type = requireRow(a.resultType());
+        return a.isNull(1) ? a.get(0) : JsonValues.toRow(a.value(1), type, a.get(0), a.zone());
+    }
+
+    private static boolean canPopulate(Arguments a) {
+        SqlType type = requireRow(a.type(0));
+        if (type.withNestedTypes()
+                .anyMatch(nested -> nested.kind() == TypeKind.ROW
+                        && nested.fields().stream().anyMatch(field -> field.domain() != null))) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "validating a field of a domain is not supported");
+        }
+        try {
+            JsonValues.toRow(a.get(1), type, a.get(0), a.zone());
+            return true;
+        } catch (TarnException e) {
+            if (!e.code().sqlState().startsWith("22")) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private static SqlType requireRow(SqlType type) {
+        if (type.kind() != TypeKind.ROW) {
+            throw new TarnException(ErrorCode.DATATYPE_MISMATCH, "first argument must be a row type, not " + type);
+        }
+        if (type.equals(ResolvedCall.UNDEFINED_RECORD)) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "could not determine the row type of the result")
                     .withHint("Call the function in FROM with a column definition list.");
         }
-        return SeriesFunctions.rows(objects.stream().map(object -> JsonValues.toRow(object, a.resultType(), a.zone())));
+        return type;
     }
 
     private static Json set(Arguments a, Json value) {

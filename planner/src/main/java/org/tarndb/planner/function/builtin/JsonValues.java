@@ -118,21 +118,28 @@ final class JsonValues {
         };
     }
 
-    /** Converts the members of an object to the fields with the same names. Other fields are NULL. */
-    static List<@Nullable Object> toRow(@Nullable Object object, SqlType row, ZoneId zone) {
+    /** Converts the members of an object to the fields with the same names. Other fields come from {@code base}. */
+    static List<@Nullable Object> toRow(@Nullable Object object, SqlType row, @Nullable Object base, ZoneId zone) {
         Map<String, Object> byName = new HashMap<>();
         if (object != null) {
             members(object).forEach(member -> byName.put(member.getKey(), member.getValue()));
         }
         List<@Nullable Object> fields = new ArrayList<>();
-        row.fields().forEach(field -> fields.add(toSql(byName.get(field.name()), field.type(), zone)));
+        for (SqlType.Field field : row.fields()) {
+            Object old = base == null ? null : SqlType.elements(base).get(fields.size());
+            Object member = byName.get(field.name());
+            fields.add(member == null ? old : toSql(member, field.type(), old, zone));
+        }
         return fields;
     }
 
-    private static @Nullable Object toSql(@Nullable Object value, SqlType type, ZoneId zone) {
+    private static @Nullable Object toSql(Object value, SqlType type, @Nullable Object base, ZoneId zone) {
         String text = text(value);
-        if (value == null || text == null) {
+        if (text == null) {
             return null;
+        }
+        if (type.kind() == TypeKind.ROW && !typeName(value).equals("string")) {
+            return toRow(value, type, base, zone);
         }
         if (type.kind() != TypeKind.ARRAY || typeName(value).equals("string")) {
             boolean json = type.kind() == TypeKind.JSON || type.kind() == TypeKind.JSONB;
@@ -146,7 +153,7 @@ final class JsonValues {
             if (result.isEmpty() && isArray(element)) {
                 throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "multidimensional arrays are not supported");
             }
-            result.add(toSql(element, type.element(), zone));
+            result.add(toSql(element, type.element(), null, zone));
         }
         return result;
     }

@@ -1,0 +1,93 @@
+package org.tarndb.txn.schema;
+
+import java.util.Set;
+import java.util.List;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.ddl.JobConflicts;
+
+/**
+ * A change to a table, view or composite type, as it affects the users of its row type.
+ *
+ * <p>Stored values are never rewritten: they lack an added field, and readers skip a dropped one. Stored SQL is not
+ * rewritten either. A change that would need either is rejected.
+ */
+record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject after) {
+    /** Locks and returns the users, and checks that they remain valid. Throws FEATURE_NOT_SUPPORTED. */
+    Set<SchemaObject> prepare() {
+        if (before.rowType().equals(after.rowType())) {
+            return Set.of();
+        }
+        boolean dropped = false;
+        boolean converted = false;
+        for (int i = 0; i < before.columns().size(); i++) {
+            ColumnDef old = before.columns().get(i);
+            int ordinal = after.ordinalOfNumber(before.columnNumber(i));
+            ColumnDef column = ordinal < 0 ? old : after.columns().get(ordinal);
+            dropped |= ordinal < 0;
+            converted |= !column.type().equals(old.type()) || column.typeOid() != old.typeOid();
+            if (!column.name().equals(old.name()) || !column.type().equals(old.type())) {
+                requireUnused(ObjectAddress.column(before, i).inRowValue(), "selects field \"" + old.name() + "\"");
+            }
+        }
+        boolean added = after.columns().size() > before.columns().size();
+        if (added || dropped || converted) {
+            requireUnused(ObjectAddress.of(before).inRowValue(), "constructs a value of the type");
+        }
+        if (added) {
+            ColumnDef column = after.columns().get(after.columns().size() - 1);
+            converted = after instanceof TableDef
+                    && (column.effectiveDefault() != null
+                            || (column.domain() != null && column.domain().hasConstraints()));
+        }
+        Set<SchemaObject> users = schema.lockUsersOf(before);
+        for (SchemaObject user : users) {
+            if (user instanceof TableDef table) {
+                checkColumns(table, converted, dropped, added);
+            }
+        }
+        return users;
+    }
+
+    private void checkColumns(TableDef table, boolean converted, boolean dropped, boolean added) {
+        for (int i = 0; i < table.columns().size(); i++) {
+            if (!table.columns().get(i).containsType(before.id())) {
+                continue;
+            }
+            JobConflicts.requireNoJob(table);
+            String column = "column \"" + table.name() + "." + table.columns().get(i).name() + "\"";
+            if (converted) {
+                throw error(column + " uses " + (before.kind().hasRows() ? "its row type" : "it"));
+            }
+            // A key does not change when a NULL field is appended, but the result of an expression can.
+            boolean indexed = dropped && table.primaryKey().contains(i);
+            for (IndexEntries index : table.entries()) {
+                indexed |= dropped ? index.usesColumn(i) : added && index.usesInExpression(i);
+            }
+            if (indexed) {
+                throw error("an index uses " + column).withHint("Drop the index first, and recreate it afterwards.");
+            }
+        }
+    }
+
+    private void requireUnused(ObjectAddress address, String use) {
+        Catalog catalog = schema.latestCatalog();
+        List<Dependency> dependents = catalog.dependentsOf(address);
+        if (!dependents.isEmpty()) {
+            throw error(catalog.containerOf(dependents.get(0).dependent()).describe() + " " + use)
+                    .withHint("Drop the dependent view, default or constraint first, and recreate it afterwards.");
+        }
+    }
+
+    private TarnException error(String reason) {
+        return new TarnException(
+                ErrorCode.FEATURE_NOT_SUPPORTED, "cannot alter " + before.describe() + " because " + reason);
+    }
+}
