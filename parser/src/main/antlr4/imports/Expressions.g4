@@ -72,7 +72,7 @@ primary
     | nextValue
     | specialCall
     | functionCall
-    | columnReference subscript*
+    | columnReference (subscript (subscript | fieldSelection)*)?
     | (parameter | subquery | parenthesized) (subscript | fieldSelection)*
     ;
 

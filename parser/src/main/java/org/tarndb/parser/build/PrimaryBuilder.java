@@ -1,5 +1,6 @@
 package org.tarndb.parser.build;
 
+import org.antlr.v4.runtime.ParserRuleContext;
 import java.util.List;
 import java.util.Locale;
 import org.tarndb.parser.ast.Position;
@@ -41,23 +42,28 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     @Override
     public Expression visitPrimary(TarnParser.PrimaryContext context) {
-        Expression result = context.getChild(0).accept(this);
+        return indirection(context.getChild(0).accept(this), context);
+    }
+
+    /** Applies the subscripts and field selections that follow the first child of a rule. */
+    Expression indirection(Expression operand, ParserRuleContext context) {
+        Expression result = operand;
         if (context.getChildCount() > OperatorChain.MAX_UNARY_OPERATORS) {
             throw ParseException.tooComplex(result.position());
         }
         for (int i = 1; i < context.getChildCount(); i++) {
             result = context.getChild(i) instanceof FieldSelectionContext field
                     ? new FieldSelection(result, builders.names.optional(field.identifier()), result.position())
-                    : subscript(result, (SubscriptContext) context.getChild(i), context);
+                    : subscript(result, (SubscriptContext) context.getChild(i), context.getChild(i - 1) instanceof SubscriptContext || context.getChild(i + 1) instanceof SubscriptContext);
         }
         return result;
     }
 
-    private Expression subscript(Expression operand, SubscriptContext context, PrimaryContext primary) {
+    private Expression subscript(Expression operand, SubscriptContext context, boolean repeated) {
         if (context.COLON() == null) {
             return new Subscript(operand, builders.expressions.expression(context.lower), operand.position());
         }
-        if (primary.subscript().size() > 1) {
+        if (repeated) {
             throw source.unsupported(context, "a multidimensional array slice");
         }
         return new Slice(

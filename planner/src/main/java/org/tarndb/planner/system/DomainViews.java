@@ -56,7 +56,8 @@ final class DomainViews {
         return view(
                         "column_domain_usage",
                         scan -> scan.visible(SchemaObject.class)
-                                .flatMap(table -> table.columns().stream()
+                                .filter(object -> object.kind().isRelation())
+.flatMap(table -> table.columns().stream()
                                         .flatMap(column -> Stream.ofNullable(column.scalarDomain())
                                                 .map(domain -> new Usage(table, column, domain)))))
                 .name("domain", usage -> usage.domain.name())

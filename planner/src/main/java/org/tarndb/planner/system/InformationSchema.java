@@ -1,5 +1,6 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.type.CompositeDef;
 import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
@@ -86,6 +87,7 @@ public final class InformationSchema {
                         List.of(schemata(), tables(), columns(), views(), sequences()),
                         List.of(privileges("table_privileges", true), privileges("role_table_grants", false)),
                         DomainViews.all(),
+List.of(userDefinedTypes(), attributes()),
                         ConstraintViews.all(),
                         List.of(indexes(), indexColumns()),
                         new MonitoringViews(database).all())
@@ -263,7 +265,40 @@ public final class InformationSchema {
     }
 
     private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
-        return scan.visible(SchemaObject.class).flatMap(table -> {
+        return listColumns(scan.visible(SchemaObject.class).filter(object -> object.kind().isRelation()), scan);
+    }
+
+    /** Returns the composite types, which every user may use. */
+    private static Stream<CompositeTypeDef> compositeTypes(ViewBuilder.Scan scan) {
+        return scan.selected(CompositeTypeDef.class)
+                .filter(type -> scan.context().session().searchPath().canAccess(type.name().schema()));
+    }
+
+    private static ViewBuilder<?> userDefinedTypes() {
+        return view("user_defined_types", InformationSchema::compositeTypes)
+                .name("user_defined_type", CompositeTypeDef::name)
+                .constants("user_defined_type_category text=STRUCTURED, is_instantiable text=YES")
+                .key(Key.NAME, "user_defined_type_name");
+    }
+
+    private static ViewBuilder<?> attributes() {
+        ViewBuilder<TableColumn> view = view("attributes", scan -> listColumns(compositeTypes(scan), scan))
+                .name("udt", c -> c.table.name())
+                .text("attribute_name", c -> c.column.name())
+                .column("ordinal_position int4", c -> c.table.columnNumber(c.ordinal))
+                .constants("attribute_default text")
+                .yesNo("is_nullable", c -> c.column.isReportedNullable());
+        // Unlike a column, an attribute is described by its domain rather than by the base type.
+        Function<TableColumn, ColumnDef> declared = c -> c.column.scalarDomain() == null
+                ? c.column
+                : c.column.withDomain(new DomainDef.Use(new DomainDef(0, c.table.name(), c.column, List.of()), false));
+        return addDataType(view, "varchar", declared)
+                .name("attribute_udt", c -> underlyingType(declared.apply(c)))
+                .key(Key.NAME, "udt_name");
+    }
+
+    private static Stream<TableColumn> listColumns(Stream<? extends SchemaObject> objects, ViewBuilder.Scan scan) {
+        return objects.flatMap(table -> {
             List<ColumnDef> columns = table.declaredColumns();
             return IntStream.range(0, columns.size()).mapToObj(i -> {
                 ColumnDef column = columns.get(i);
@@ -282,7 +317,7 @@ public final class InformationSchema {
         Function<T, SqlType> type = column.andThen(ColumnDef::type);
         return view.column("data_type " + nameType, item -> {
                     DomainDef.Use underlying = underlyingDomain(column.apply(item));
-                    return underlying != null && !underlying.array()
+                    return (underlying != null && !underlying.array()) || type.apply(item).compositeDef() != null
                             ? "USER-DEFINED"
                             : type.apply(item).kind().sqlName();
                 })

@@ -1,5 +1,9 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -83,8 +87,23 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         if (node.withOrdinality()) {
             columns.add(OutputColumn.of("ordinality", new Literal(SqlType.BIGINT, 1L)));
         }
-        return AnalyzedQuery.of(
-                environment.compilation().values(List.of(OutputColumn.exprs(columns))), OutputColumn.columns(columns));
+        requireDefined(columns.get(0).expr().type());
+        return expand(columns);
+    }
+
+    /** Returns a query of one row, in which row values are replaced by their fields. */
+    private AnalyzedQuery expand(List<OutputColumn> columns) {
+        return new AnalyzedQuery(
+                environment.compilation().values(List.of(OutputColumn.exprs(columns))),
+                OutputColumn.references(OutputColumn.columns(columns), 0).stream()
+                        .flatMap(TableFunctionAnalyzer::expandRow)
+                        .toList());
+    }
+
+    private void requireDefined(SqlType type) {
+        if (type.equals(ResolvedCall.UNDEFINED_RECORD)) {
+            throw invalidDefinitions("is required for functions returning \"record\"");
+        }
     }
 
     private AnalyzedQuery setReturning() {
@@ -99,9 +118,7 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         List<ResultColumn> columns = new ArrayList<>();
         for (FunctionCall call : nodes) {
             BoundCall bound = binder.bind(call, CallKind.SET_RETURNING);
-            if (bound.type().equals(ResolvedCall.UNDEFINED_RECORD)) {
-                throw invalidDefinitions("is required for functions returning \"record\"");
-            }
+            requireDefined(bound.type());
             calls.add(new FunctionScan.SetCall(bound.overload(), bound.arguments()));
             for (ResolvedCall.Column column : bound.overload().columns()) {
                 columns.add(ResultColumn.of(
@@ -118,8 +135,13 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         return new AnalyzedQuery(
                 scan(environment.compilation().cluster(), calls, node.withOrdinality()),
                 OutputColumn.references(columns, 0).stream()
+                        .map(column -> column.map(this::checkResult))
                         .flatMap(TableFunctionAnalyzer::expandRow)
                         .toList());
+    }
+
+    private Expr checkResult(Expr row) {
+        return DomainBinder.checkResult(node.name().last().text(), node.arguments(), row, environment.context());
     }
 
     private static Stream<OutputColumn> expandRow(OutputColumn column) {
@@ -135,14 +157,14 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         if (node.withOrdinality()) {
             throw invalidDefinitions("cannot be used with WITH ORDINALITY");
         }
-        if (bound.overload().definition().kind() != FunctionDefinition.Kind.SET_RETURNING
-                || bound.overload().columns().get(0).type().kind() != TypeKind.ROW) {
+        SqlType result = bound.overload().columns().get(0).type();
+        if (result.kind() != TypeKind.ROW || !result.isPseudoType()) {
             throw invalidDefinitions("is only allowed for functions returning \"record\"");
         }
         List<SqlType.Field> fields = new ArrayList<>();
         for (Identifier name : Objects.requireNonNull(node.alias()).columns()) {
-            fields.add(new SqlType.Field(
-                    name.text(), environment.context().type(node.columnTypes().get(fields.size()))));
+            ColumnDef declared = environment.context().declare(node.columnTypes().get(fields.size()));
+            fields.add(new SqlType.Field(name.text(), declared.type(), declared.domain()));
         }
         SqlType row = SqlType.row(fields);
         if (!bound.type().equals(ResolvedCall.UNDEFINED_RECORD)
@@ -152,7 +174,11 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
                     ErrorCode.DATATYPE_MISMATCH,
                     "function return row and query-specified return row do not match");
         }
-        List<OutputColumn> columns = OutputColumn.fieldsOf(new ColumnRef(0, row, true));
+        if (bound.overload().definition().kind() == FunctionDefinition.Kind.SCALAR) {
+            Expr value = Call.of(bound.overload().withResultType(row), bound.arguments());
+            return expand(List.of(OutputColumn.of(alias(), checkResult(value))));
+        }
+        List<OutputColumn> columns = OutputColumn.fieldsOf(checkResult(new ColumnRef(0, row, true)));
         FunctionScan.SetCall call = new FunctionScan.SetCall(bound.overload().withResultType(row), bound.arguments());
         return new AnalyzedQuery(scan(environment.compilation().cluster(), List.of(call), false), columns);
     }

@@ -66,6 +66,13 @@ public final class ObjectCommands {
     private static @Nullable ObjectAddress lockToDrop(DdlContext ddl, QualifiedName name, Drop node) {
         NameResolver names = ddl.names();
         if (node.type() != ObjectType.SCHEMA && node.type() != ObjectType.INDEX) {
+            SchemaObject found = names.find(name);
+            if (node.type() == ObjectType.TYPE && found != null && found.kind().hasRows()) {
+                throw new TarnException(
+                                ErrorCode.DEPENDENT_OBJECTS,
+                                "cannot drop type " + name + " because " + found.describe() + " requires it")
+                        .withHint("You can drop " + found.describe() + " instead.");
+            }
             SchemaObject object = ddl.lock(name, node.type(), node.ifExists());
             return object == null ? null : ObjectAddress.of(object);
         }
