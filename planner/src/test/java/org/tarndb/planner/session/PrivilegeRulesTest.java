@@ -102,7 +102,7 @@ class PrivilegeRulesTest {
             CREATE TYPE n AS ENUM ()
             CREATE DOMAIN n AS int
             CREATE TYPE n AS (a int)
-            ALTER TYPE c ADD ATTRIBUTE b int
+            ALTER TYPE pair ADD ATTRIBUTE b int
             CREATE SCHEMA n
             CREATE INDEX ON t (id) ONLINE
             ALTER TABLE t ADD n int
@@ -161,7 +161,7 @@ class PrivilegeRulesTest {
         run(admin, """
                 CREATE USER eve; CREATE ROLE other; CREATE SEQUENCE s; CREATE TYPE e AS ENUM ('a');
                 CREATE TABLE t (id int PRIMARY KEY, secret text); INSERT INTO t VALUES (1, 'x');
-                CREATE UNIQUE INDEX i ON t (secret); CREATE DOMAIN d AS int; CREATE TYPE c AS (a int);
+                CREATE UNIQUE INDEX i ON t (secret); CREATE DOMAIN d AS int; CREATE TYPE pair AS (a int);
                 CREATE VIEW v AS SELECT id FROM t""");
         eve.logIn("eve");
     }
