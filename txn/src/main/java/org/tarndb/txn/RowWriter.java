@@ -1,6 +1,5 @@
 package org.tarndb.txn;
 
-import org.tarndb.storage.catalog.TypeDef;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
@@ -24,7 +24,6 @@ import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.index.DuplicateKeys;

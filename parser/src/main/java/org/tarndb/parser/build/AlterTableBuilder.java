@@ -1,10 +1,10 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.ast.statement.AlterCompositeType;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.expression.DefaultValue;
+import org.tarndb.parser.ast.statement.AlterCompositeType;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.ObjectType;

@@ -1,6 +1,5 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.ast.statement.CreateCompositeType;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -27,6 +26,7 @@ import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.CreateCompositeType;
 import org.tarndb.parser.ast.statement.CreateDomain;
 import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
@@ -245,7 +245,9 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     public Statement visitCreateCompositeType(TarnParser.CreateCompositeTypeContext context) {
         return new CreateCompositeType(
                 name(context.qualifiedName()),
-                context.attribute().stream().map(attribute -> ColumnBuilder.attribute(builders, attribute)).toList(),
+                context.attribute().stream()
+                        .map(attribute -> ColumnBuilder.attribute(builders, attribute))
+                        .toList(),
                 source.position(context));
     }
 

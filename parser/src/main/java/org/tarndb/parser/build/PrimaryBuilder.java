@@ -1,8 +1,8 @@
 package org.tarndb.parser.build;
 
-import org.antlr.v4.runtime.ParserRuleContext;
 import java.util.List;
 import java.util.Locale;
+import org.antlr.v4.runtime.ParserRuleContext;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
@@ -24,7 +24,6 @@ import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.FieldSelectionContext;
-import org.tarndb.parser.grammar.TarnParser.PrimaryContext;
 import org.tarndb.parser.grammar.TarnParser.SubscriptContext;
 import org.tarndb.parser.grammar.TarnParser.WhenClauseContext;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
@@ -54,7 +53,11 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
         for (int i = 1; i < context.getChildCount(); i++) {
             result = context.getChild(i) instanceof FieldSelectionContext field
                     ? new FieldSelection(result, builders.names.optional(field.identifier()), result.position())
-                    : subscript(result, (SubscriptContext) context.getChild(i), context.getChild(i - 1) instanceof SubscriptContext || context.getChild(i + 1) instanceof SubscriptContext);
+                    : subscript(
+                            result,
+                            (SubscriptContext) context.getChild(i),
+                            context.getChild(i - 1) instanceof SubscriptContext
+                                    || context.getChild(i + 1) instanceof SubscriptContext);
         }
         return result;
     }

@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.storage.catalog.ObjectAddress;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -23,6 +22,7 @@ import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -214,7 +214,9 @@ public final class Coercer {
 
     /** Checks that a value can be stored in a column. The value is converted to the column's type during execution. */
     public Expr assign(Expr expr, ColumnDef target, Node node) {
-        if (expr.type().kind() == TypeKind.ROW && expr.type().isPseudoType() && target.type().compositeDef() != null) {
+        if (expr.type().kind() == TypeKind.ROW
+                && expr.type().isPseudoType()
+                && target.type().compositeDef() != null) {
             StatementErrors.locate(node, () -> requireFields(expr.type(), target.type(), Coercions.Context.ASSIGNMENT));
         }
         if (!Coercions.isAllowed(expr.type(), target.type(), Coercions.Context.ASSIGNMENT)) {
@@ -235,7 +237,8 @@ public final class Coercer {
     static SqlType requireFields(SqlType record, SqlType type, Coercions.Context context) {
         int extra = record.fields().size() - type.fields().size();
         if (extra != 0) {
-            throw Casts.cannotCast(record, type).withDetail("Input has too " + (extra < 0 ? "few" : "many") + " columns.");
+            throw Casts.cannotCast(record, type)
+                    .withDetail("Input has too " + (extra < 0 ? "few" : "many") + " columns.");
         }
         for (int i = 0; i < type.fields().size(); i++) {
             SqlType from = record.fields().get(i).type();

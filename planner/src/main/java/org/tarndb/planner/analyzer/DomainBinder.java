@@ -1,11 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.planner.expr.FieldChecks;
-import org.tarndb.planner.expr.RowField;
-import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.SqlType;
-import static java.util.Objects.requireNonNull;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,9 +8,13 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.FieldChecks;
+import org.tarndb.planner.expr.RowField;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** Binder for the constraints of domains, which the catalog stores as SQL text. */
 public final class DomainBinder {
@@ -36,7 +34,9 @@ public final class DomainBinder {
 
     /** Checks the result of a call if the function builds rows from JSON, which only the binder can check. */
     public static Expr checkResult(String function, List<Expression> arguments, Expr result, BindContext context) {
-        if (!function.startsWith("json") || !function.contains("_record") || result.type().kind() != TypeKind.ROW) {
+        if (!function.startsWith("json")
+                || !function.contains("_record")
+                || result.type().kind() != TypeKind.ROW) {
             return result;
         }
         return check(

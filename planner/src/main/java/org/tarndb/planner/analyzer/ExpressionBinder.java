@@ -204,7 +204,12 @@ public final class ExpressionBinder {
                 ? column.name()
                 : node instanceof WholeRow all ? all.table() : null;
         // The only column of a table function stands for the whole item.
-        return name == null || columnsOf(name, node).stream().limit(1).anyMatch(first -> first.expr().type().equals(row.type())) ? null : name;
+        return name == null
+                        || columnsOf(name, node).stream()
+                                .limit(1)
+                                .anyMatch(first -> first.expr().type().equals(row.type()))
+                ? null
+                : name;
     }
 
     /** Binds a value with its label and domain. See {@link #bindAssigned} if it has a target. */

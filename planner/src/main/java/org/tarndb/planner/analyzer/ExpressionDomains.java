@@ -46,7 +46,8 @@ public final class ExpressionDomains {
         Stream<Expression> all = arguments.stream();
         return switch (function) {
             case "coalesce", "greatest", "least", "any_value", "mode" -> common(all.map(this::of));
-            case "first_value", "last_value", "nth_value", "json_populate_record", "jsonb_populate_record" -> common(all.limit(1).map(this::of));
+            case "first_value", "last_value", "nth_value", "json_populate_record", "jsonb_populate_record" ->
+                common(all.limit(1).map(this::of));
             case "lag", "lead" ->
                 common(Stream.concat(all.limit(1), arguments.stream().skip(2)).map(this::of));
             case "array", "array_agg", "array_append", "array_prepend", "array_cat", "array_remove", "array_replace" ->

@@ -1,19 +1,18 @@
 package org.tarndb.planner.analyzer;
 
-import java.util.stream.Stream;
-import org.tarndb.storage.catalog.CompositeTypeDef;
-import org.tarndb.storage.type.CompositeDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -26,6 +25,7 @@ import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.SqlType;
 
 /** The resolver of object names, which looks them up in a catalog along a search path. */

@@ -1,8 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.planner.function.ResolvedCall;
-import org.tarndb.planner.expr.RowValue;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -61,11 +58,14 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.RowField;
+import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
@@ -273,7 +273,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         if (bound.size() == 1 && bound.get(0).type().kind() == TypeKind.ROW && names.isEmpty()) {
             // f(row) is another notation for (row).f, unless a function matches.
-            OutputColumn field = RowScope.find(OutputColumn.fieldsOf(bound.get(0)), node.name().last());
+            OutputColumn field = RowScope.find(
+                    OutputColumn.fieldsOf(bound.get(0)), node.name().last());
             if (field != null && node.name().isSimple() && !exists(function, bound)) {
                 context.references().addField(bound.get(0).type(), function);
                 return field.expr();

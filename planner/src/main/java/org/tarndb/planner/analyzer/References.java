@@ -1,10 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.storage.catalog.TypeDef;
-import org.tarndb.storage.catalog.ObjectKind;
-import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.type.CompositeDef;
-import org.tarndb.storage.type.SqlType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -22,8 +17,13 @@ import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.type.CompositeDef;
+import org.tarndb.storage.type.SqlType;
 
 /** The tables, views and columns that a statement names directly. Not thread-safe. */
 public final class References {

@@ -1,11 +1,11 @@
 package org.tarndb.planner.analyzer;
 
-import java.util.function.Supplier;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -24,7 +24,6 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -344,7 +343,8 @@ public final class RowScope implements Scope {
             return null;
         }
         SqlType type = relation.rowType.get();
-        if (type == null && relation.source instanceof TableFunction function
+        if (type == null
+                && relation.source instanceof TableFunction function
                 && function.columnTypes().isEmpty()
                 && relation.columns.size() == 1) {
             return relation.columns.get(0).expr();

@@ -53,7 +53,9 @@ public final class TypeNames {
             if (!name.modifiers().isEmpty()) {
                 throw errorAt(name, ErrorCode.SYNTAX_ERROR, "type modifier is not allowed for " + found.describe());
             }
-            type = found instanceof DomainDef domain ? domain.value().type() : found instanceof TypeDef labels ? labels.type() : found.rowType();
+            type = found instanceof DomainDef domain
+                    ? domain.value().type()
+                    : found instanceof TypeDef labels ? labels.type() : found.rowType();
         } else {
             type = builtin(name);
         }

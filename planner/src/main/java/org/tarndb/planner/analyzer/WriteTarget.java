@@ -106,7 +106,7 @@ public record WriteTarget(
                                                 ? List.of()
                                                 : item.alias().columns()),
                                 List.of(),
-                                relation),
+                                relation::rowType),
                         false);
     }
 
@@ -218,7 +218,7 @@ public record WriteTarget(
                                 item,
                                 columns,
                                 hidden,
-                                relation),
+                                relation::rowType),
                         false);
     }
 

@@ -90,7 +90,11 @@ public record PgRelation(
 
     /** Returns {@code pg_class.relkind}. */
     public char kind() {
-        return index != null ? 'i' : object == null ? 'v' : object.kind().isRelation() ? object.kind().relkind() : 'c';
+        return index != null
+                ? 'i'
+                : object == null
+                        ? 'v'
+                        : object.kind().isRelation() ? object.kind().relkind() : 'c';
     }
 
     /** Returns the table of a relation that is a table or an index. */

@@ -66,7 +66,8 @@ public final class Coercions {
         return from.fields().size() == to.fields().size()
                 && IntStream.range(0, from.fields().size()).allMatch(i -> {
                     SqlType field = from.fields().get(i).type();
-                    return (named && field.equals(SqlType.TEXT)) || isAllowed(field, to.fields().get(i).type(), context);
+                    return (named && field.equals(SqlType.TEXT))
+                            || isAllowed(field, to.fields().get(i).type(), context);
                 });
     }
 
@@ -94,7 +95,8 @@ public final class Coercions {
     public static Volatility volatility(SqlType from, SqlType to) {
         boolean usesLabels =
                 (from.baseType().kind() == TypeKind.ENUM) != (to.baseType().kind() == TypeKind.ENUM);
-        boolean usesFields = (from.baseType().kind() == TypeKind.ROW) != (to.baseType().kind() == TypeKind.ROW);
+        boolean usesFields =
+                (from.baseType().kind() == TypeKind.ROW) != (to.baseType().kind() == TypeKind.ROW);
         return usesLabels || usesFields || Casts.dependsOnZone(from, to) ? Volatility.STABLE : Volatility.IMMUTABLE;
     }
 

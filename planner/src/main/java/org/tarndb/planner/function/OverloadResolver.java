@@ -227,7 +227,8 @@ final class OverloadResolver {
         }
         if (common == null && count(i -> types.get(i).compositeDef() != null) == 2) {
             // Rows of different named types are compared as records.
-            common = Coercions.findCommonType(types.stream().map(type -> SqlType.row(type.fields())).toList());
+            common = Coercions.findCommonType(
+                    types.stream().map(type -> SqlType.row(type.fields())).toList());
         }
         if (common == null || !common.isComparable()) {
             throw undefined();

@@ -1,8 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.command.ddl.CompositeTypeHandler;
-import org.tarndb.parser.ast.statement.AlterCompositeType;
-import org.tarndb.parser.ast.statement.CreateCompositeType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +8,7 @@ import java.util.function.Function;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.AddEnumValue;
+import org.tarndb.parser.ast.statement.AlterCompositeType;
 import org.tarndb.parser.ast.statement.AlterDomain;
 import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.AlterOwner;
@@ -26,6 +24,7 @@ import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Comment;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.CreateCompositeType;
 import org.tarndb.parser.ast.statement.CreateDomain;
 import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
@@ -85,6 +84,7 @@ import org.tarndb.planner.command.CommandPlanner;
 import org.tarndb.planner.command.DoBlockCompiler;
 import org.tarndb.planner.command.LockTablesPlan;
 import org.tarndb.planner.command.ddl.AlterTablePlan;
+import org.tarndb.planner.command.ddl.CompositeTypeHandler;
 import org.tarndb.planner.command.ddl.CreateIndexPlan;
 import org.tarndb.planner.command.ddl.CreateViewPlan;
 import org.tarndb.planner.command.ddl.DdlCommand;
@@ -233,7 +233,11 @@ final class StatementTable {
                 owner(ObjectType.DOMAIN, AlterDomain::name),
                 ddl(DomainHandler::alter));
         define(CreateCompositeType.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(CompositeTypeHandler::create));
-        define(AlterCompositeType.class, "ALTER TYPE", owner(ObjectType.TYPE, AlterCompositeType::name), ddl(CompositeTypeHandler::alter));
+        define(
+                AlterCompositeType.class,
+                "ALTER TYPE",
+                owner(ObjectType.TYPE, AlterCompositeType::name),
+                ddl(CompositeTypeHandler::alter));
         define(CreateEnum.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(TypeHandler::create));
         define(
                 AddEnumValue.class,

@@ -57,7 +57,7 @@ final class DomainViews {
                         "column_domain_usage",
                         scan -> scan.visible(SchemaObject.class)
                                 .filter(object -> object.kind().isRelation())
-.flatMap(table -> table.columns().stream()
+                                .flatMap(table -> table.columns().stream()
                                         .flatMap(column -> Stream.ofNullable(column.scalarDomain())
                                                 .map(domain -> new Usage(table, column, domain)))))
                 .name("domain", usage -> usage.domain.name())

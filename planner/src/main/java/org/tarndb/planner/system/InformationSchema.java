@@ -1,7 +1,5 @@
 package org.tarndb.planner.system;
 
-import org.tarndb.storage.catalog.CompositeTypeDef;
-import org.tarndb.storage.type.CompositeDef;
 import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
 import static org.tarndb.storage.type.SqlType.BIGINT;
@@ -26,6 +24,7 @@ import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
@@ -39,6 +38,7 @@ import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.Database;
@@ -87,7 +87,7 @@ public final class InformationSchema {
                         List.of(schemata(), tables(), columns(), views(), sequences()),
                         List.of(privileges("table_privileges", true), privileges("role_table_grants", false)),
                         DomainViews.all(),
-List.of(userDefinedTypes(), attributes()),
+                        List.of(userDefinedTypes(), attributes()),
                         ConstraintViews.all(),
                         List.of(indexes(), indexColumns()),
                         new MonitoringViews(database).all())
@@ -265,13 +265,17 @@ List.of(userDefinedTypes(), attributes()),
     }
 
     private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
-        return listColumns(scan.visible(SchemaObject.class).filter(object -> object.kind().isRelation()), scan);
+        return listColumns(
+                scan.visible(SchemaObject.class).filter(object -> object.kind().isRelation()), scan);
     }
 
     /** Returns the composite types, which every user may use. */
     private static Stream<CompositeTypeDef> compositeTypes(ViewBuilder.Scan scan) {
         return scan.selected(CompositeTypeDef.class)
-                .filter(type -> scan.context().session().searchPath().canAccess(type.name().schema()));
+                .filter(type -> scan.context()
+                        .session()
+                        .searchPath()
+                        .canAccess(type.name().schema()));
     }
 
     private static ViewBuilder<?> userDefinedTypes() {
@@ -317,7 +321,8 @@ List.of(userDefinedTypes(), attributes()),
         Function<T, SqlType> type = column.andThen(ColumnDef::type);
         return view.column("data_type " + nameType, item -> {
                     DomainDef.Use underlying = underlyingDomain(column.apply(item));
-                    return (underlying != null && !underlying.array()) || type.apply(item).compositeDef() != null
+                    return (underlying != null && !underlying.array())
+                                    || type.apply(item).compositeDef() != null
                             ? "USER-DEFINED"
                             : type.apply(item).kind().sqlName();
                 })
@@ -357,7 +362,9 @@ List.of(userDefinedTypes(), attributes()),
         SqlType base = column.type().baseType();
         CompositeDef row = base.compositeDef();
         return new ObjectName(
-                row != null ? row.schema() : base.kind() == TypeKind.ENUM ? base.enumDef().schema() : Catalog.PG_CATALOG,
+                row != null
+                        ? row.schema()
+                        : base.kind() == TypeKind.ENUM ? base.enumDef().schema() : Catalog.PG_CATALOG,
                 column.type().shortName());
     }
 

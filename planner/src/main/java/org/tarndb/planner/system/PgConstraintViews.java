@@ -185,7 +185,8 @@ final class PgConstraintViews {
         Location element = new Location(PgObjects.PG_TYPE_OID, own.oid(), 0);
         PgType type = objects.type(own.oid());
         if (type != null && type.arrayOid() != 0) {
-            edges.add(new Edge(new Location(PgObjects.PG_TYPE_OID, type.arrayOid(), 0), element, Dependency.Type.INTERNAL));
+            edges.add(new Edge(
+                    new Location(PgObjects.PG_TYPE_OID, type.arrayOid(), 0), element, Dependency.Type.INTERNAL));
         }
         if (object.hasRowType()) {
             Location relation = new Location(PgObjects.PG_CLASS_OID, own.oid(), 0);
@@ -218,7 +219,11 @@ final class PgConstraintViews {
                     && dependencies.stream()
                             .anyMatch(other -> other.referenced().kind() == ObjectKind.COLUMN
                                     && other.referenced().id() == target.id());
-            if (from != null && to != null && !from.equals(to) && !impliedByColumn && !target.equals(target.inRowValue())) {
+            if (from != null
+                    && to != null
+                    && !from.equals(to)
+                    && !impliedByColumn
+                    && !target.equals(target.inRowValue())) {
                 edges.add(new Edge(from, to, dependency.type()));
             }
         }

@@ -52,8 +52,14 @@ final class PgRelationViews {
                 .column("oid oid", PgRelation::oid)
                 .column("relname name", r -> r.name().name())
                 .column("relnamespace oid", (r, scan) -> scan.schemaOid(r.name()))
-                .column("reltype oid", r -> r.object() != null && r.index() == null && r.object().hasRowType() ? r.oid() : 0)
-.constants("reloftype oid=0")
+                .column(
+                        "reltype oid",
+                        r -> r.object() != null
+                                        && r.index() == null
+                                        && r.object().hasRowType()
+                                ? r.oid()
+                                : 0)
+                .constants("reloftype oid=0")
                 .column("relowner oid", (r, scan) -> scan.ownerOid(r.object()))
                 .column("relam oid", r -> switch (r.kind()) {
                     case 'r' -> HEAP.oid();

@@ -51,12 +51,18 @@ final class PgTypeViews {
                         "typtype text",
                         t -> t.domain() != null
                                 ? 'd'
-                                : t.isComposite() ? 'c' : switch (t.type().kind().category()) {
-                                    case 'E' -> 'e';
-                                    case 'P', 'X' -> 'p';
-                                    default -> 'b';
-                                })
-                .column("typcategory text", t -> t.type().compositeDef() != null ? 'C' : t.type().kind().category())
+                                : t.isComposite()
+                                        ? 'c'
+                                        : switch (t.type().kind().category()) {
+                                            case 'E' -> 'e';
+                                            case 'P', 'X' -> 'p';
+                                            default -> 'b';
+                                        })
+                .column(
+                        "typcategory text",
+                        t -> t.type().compositeDef() != null
+                                ? 'C'
+                                : t.type().kind().category())
                 .constants("typisdefined bool=t")
                 .column("typdelim text", t -> ',')
                 .column("typrelid oid", t -> t.isComposite() ? t.oid() : 0)

@@ -424,8 +424,9 @@ public final class Catalog {
      */
     public Catalog withObject(SchemaObject object) {
         Catalog changed = with(object.id(), object.withTypes(column -> column.refresh(this)));
-        for (SchemaObject user :
-                object.kind() == ObjectKind.TYPE || object.hasRowType() ? usersOf(ObjectAddress.of(object)) : List.<SchemaObject>of()) {
+        for (SchemaObject user : object.kind() == ObjectKind.TYPE || object.hasRowType()
+                ? usersOf(ObjectAddress.of(object))
+                : List.<SchemaObject>of()) {
             // A domain may name its own users in a default or check, but it cannot embed them.
             SchemaObject current = changed.containerOf(ObjectAddress.of(user));
             Catalog types = changed;

@@ -1,15 +1,15 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.TypeKind;
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
 /**
@@ -98,7 +98,9 @@ public record ColumnDef(
             throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "type is too complex")
                     .withDetail("The limits are " + MAX_TYPE_FIELDS + " fields and " + MAX_TYPE_DEPTH + " levels.");
         }
-        int size = column.domain == null ? counted + 1 : sizeOf(column.domain.definition().value(), depth + 1, counted);
+        int size = column.domain == null
+                ? counted + 1
+                : sizeOf(column.domain.definition().value(), depth + 1, counted);
         SqlType base = column.type.baseType();
         for (SqlType.Field field : base.kind() == TypeKind.ROW ? base.fields() : List.<SqlType.Field>of()) {
             size = sizeOf(of(field), depth + 1, size);

@@ -65,7 +65,8 @@ public record CompositeTypeDef(
                 id,
                 name,
                 changed,
-                Stream.concat(droppedColumnNumbers.stream(), Stream.of((int) number)).toList());
+                Stream.concat(droppedColumnNumbers.stream(), Stream.of((int) number))
+                        .toList());
     }
 
     @Override

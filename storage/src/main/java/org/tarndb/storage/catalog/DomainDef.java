@@ -62,10 +62,7 @@ public record DomainDef(
     @Override
     public void outline(Outline outline, ObjectGraph others) {
         ObjectAddress address = ObjectAddress.of(this);
-        outline.depend(
-                address,
-                Dependency.Type.NORMAL,
-                value.typeAddresses());
+        outline.depend(address, Dependency.Type.NORMAL, value.typeAddresses());
         if (value.expression() != null) {
             ObjectAddress part = outline.add(ObjectKind.DEFAULT, 0, name.name(), null);
             outline.depend(part, Dependency.Type.INTERNAL, List.of(address));

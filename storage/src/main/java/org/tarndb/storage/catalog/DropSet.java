@@ -122,7 +122,10 @@ public final class DropSet {
         String name = catalog.nameOf(address);
         return switch (address.kind()) {
             case SCHEMA, DATABASE -> address.describe(catalog);
-            case COLUMN -> "column " + name + " of " + (catalog.containerOf(address) instanceof CompositeTypeDef ? "composite " : "") + describe(ObjectAddress.of(catalog.containerOf(address)));
+            case COLUMN ->
+                "column " + name + " of "
+                        + (catalog.containerOf(address) instanceof CompositeTypeDef ? "composite " : "")
+                        + describe(ObjectAddress.of(catalog.containerOf(address)));
             case CONSTRAINT ->
                 "constraint " + name
                         + (catalog.table(address.id()) == null

@@ -37,10 +37,7 @@ final class Outline {
         for (int i = 0; i < object.columns().size(); i++) {
             ColumnDef definition = object.columns().get(i);
             ObjectAddress column = add(ObjectKind.COLUMN, object.columnNumber(i), definition.name(), null);
-            depend(
-                    column,
-                    Dependency.Type.NORMAL,
-                    definition.typeAddresses());
+            depend(column, Dependency.Type.NORMAL, definition.typeAddresses());
             if (definition.expression() != null && !definition.isIdentity()) {
                 ObjectAddress value = add(ObjectKind.DEFAULT, column.part(), definition.name(), null);
                 depend(
@@ -106,7 +103,9 @@ final class Outline {
     /** Returns either the columns of this object or all other addresses. */
     private List<ObjectAddress> select(List<ObjectAddress> addresses, boolean columns) {
         return addresses.stream()
-                .filter(address -> (address.kind() == ObjectKind.COLUMN && (address.id() == 0 || address.id() == object.id())) == columns)
+                .filter(address ->
+                        (address.kind() == ObjectKind.COLUMN && (address.id() == 0 || address.id() == object.id()))
+                                == columns)
                 .toList();
     }
 }

@@ -1,11 +1,11 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.type.CompositeDef;
-import org.tarndb.storage.type.SqlType;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.CompositeDef;
+import org.tarndb.storage.type.SqlType;
 
 /** An object that has an ID and belongs to a schema, such as a table or a type. Implementations are immutable. */
 public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, TypeDef, DomainDef, CompositeTypeDef {

@@ -1,8 +1,8 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.type.CompositeDef;
 import java.util.List;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.EnumDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;

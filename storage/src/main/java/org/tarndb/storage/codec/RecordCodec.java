@@ -1,6 +1,5 @@
 package org.tarndb.storage.codec;
 
-import org.tarndb.storage.format.ImplementedBy;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
@@ -23,6 +22,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.format.ImplementedBy;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 

@@ -1,6 +1,5 @@
 package org.tarndb.storage.type;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.util.ArrayList;

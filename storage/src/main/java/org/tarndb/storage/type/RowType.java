@@ -156,7 +156,11 @@ final class RowType extends NestedType {
             values.add(
                     old < 0
                             ? null
-                            : Casts.cast(elements(value).get(old), from.fields().get(old).type(), typeAt(i), zone));
+                            : Casts.cast(
+                                    elements(value).get(old),
+                                    from.fields().get(old).type(),
+                                    typeAt(i),
+                                    zone));
         }
         return values;
     }
@@ -190,7 +194,8 @@ final class RowType extends NestedType {
             Object field = elements(value).get(i);
             if (field != null) {
                 out.writeBytes(Encodings.encodeLong(definition == null ? i : definition.numberOf(i), Short.BYTES));
-                Encodings.writeDelimited(out, asKey ? typeAt(i).encodeKey(field) : typeAt(i).encode(field));
+                Encodings.writeDelimited(
+                        out, asKey ? typeAt(i).encodeKey(field) : typeAt(i).encode(field));
             }
         }
         out.write(END);

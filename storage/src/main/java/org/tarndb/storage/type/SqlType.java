@@ -1,16 +1,16 @@
 package org.tarndb.storage.type;
 
-import java.util.stream.Stream;
-import org.tarndb.storage.format.ImplementedBy;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.ImplementedBy;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 
@@ -68,7 +68,10 @@ public abstract class SqlType {
     }
 
     /** A field of a row type. */
-    public record Field(@Stored(1) String name, @Stored(2) SqlType type, @Stored(value = 3, nullable = true) @Nullable Domain domain) {
+    public record Field(
+            @Stored(1) String name,
+            @Stored(2) SqlType type,
+            @Stored(value = 3, nullable = true) @Nullable Domain domain) {
         public Field(String name, SqlType type) {
             this(name, type, null);
         }
@@ -82,7 +85,7 @@ public abstract class SqlType {
             @Stored(value = 4, nullable = true) @Nullable SqlType element,
             @Stored(value = 5, nullable = true) @Nullable EnumDef enumDef,
             @Stored(6) boolean vector,
-@Stored(value = 7, nullable = true) @Nullable CompositeDef compositeDef)
+            @Stored(value = 7, nullable = true) @Nullable CompositeDef compositeDef)
             implements Supplier<SqlType> {
         StoredType(SqlType type) {
             this(
@@ -92,7 +95,7 @@ public abstract class SqlType {
                     type.kind == TypeKind.ARRAY ? type.element() : null,
                     type.kind == TypeKind.ENUM ? type.enumDef() : null,
                     type.lowerBound() == 0,
-type.compositeDef());
+                    type.compositeDef());
         }
 
         @Override
@@ -101,8 +104,8 @@ type.compositeDef());
                 return vector ? ArrayType.vector(element) : array(element);
             }
             if (compositeDef != null) {
-return composite(compositeDef);
-}
+                return composite(compositeDef);
+            }
             return enumDef != null ? enumOf(enumDef) : of(kind, modifier - 1, scale);
         }
     }

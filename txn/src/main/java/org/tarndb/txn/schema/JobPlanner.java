@@ -1,6 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.storage.catalog.CompositeTypeDef;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -15,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -207,7 +207,9 @@ final class JobPlanner {
             }
             types.put(id, type);
         } else if (type != null && type.hasRowType()) {
-            types.putIfAbsent(id, CompositeTypeDef.of(Objects.requireNonNull(type.rowType().compositeDef())));
+            types.putIfAbsent(
+                    id,
+                    CompositeTypeDef.of(Objects.requireNonNull(type.rowType().compositeDef())));
         }
     }
 

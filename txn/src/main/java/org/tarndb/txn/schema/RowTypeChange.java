@@ -1,7 +1,7 @@
 package org.tarndb.txn.schema;
 
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
@@ -62,7 +62,8 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
                 continue;
             }
             JobConflicts.requireNoJob(table);
-            String column = "column \"" + table.name() + "." + table.columns().get(i).name() + "\"";
+            String column =
+                    "column \"" + table.name() + "." + table.columns().get(i).name() + "\"";
             if (converted) {
                 throw error(column + " uses " + (before.kind().hasRows() ? "its row type" : "it"));
             }

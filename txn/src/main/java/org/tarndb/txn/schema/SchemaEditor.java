@@ -1,6 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.storage.catalog.ColumnDef;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.DropSet;
@@ -279,7 +279,11 @@ public final class SchemaEditor {
                     .prepare();
         }
         statement.changeCatalog(change);
-        users.forEach(user -> statement.catalog().containerOf(ObjectAddress.of(user)).columns().forEach(ColumnDef::checkTypeSize));
+        users.forEach(user -> statement
+                .catalog()
+                .containerOf(ObjectAddress.of(user))
+                .columns()
+                .forEach(ColumnDef::checkTypeSize));
     }
 
     private void putObject(SchemaObject object) {

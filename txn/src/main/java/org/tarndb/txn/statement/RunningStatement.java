@@ -1,9 +1,8 @@
 package org.tarndb.txn.statement;
 
-import java.util.List;
-import org.tarndb.storage.catalog.TypeDef;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
@@ -14,6 +13,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
@@ -22,8 +22,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;

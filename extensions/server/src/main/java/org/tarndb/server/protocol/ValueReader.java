@@ -1,7 +1,5 @@
 package org.tarndb.server.protocol;
 
-import org.tarndb.storage.type.TypeOids;
-import org.tarndb.storage.type.Casts;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
@@ -11,10 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
 
 /** The decoder of parameter values. The binary formats are those of PostgreSQL's {@code recv} functions. */
 public final class ValueReader {
@@ -170,7 +170,12 @@ public final class ValueReader {
                 throw new TarnException(
                         ErrorCode.DATATYPE_MISMATCH, "binary data has type " + sent + " instead of " + field.type());
             }
-            values.add(Casts.assign(readElement(data, field.type(), zone), field.type().unconstrained(), field.type(), field.name(), zone));
+            values.add(Casts.assign(
+                    readElement(data, field.type(), zone),
+                    field.type().unconstrained(),
+                    field.type(),
+                    field.name(),
+                    zone));
         }
         return values;
     }

@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.table;
 
-import org.tarndb.storage.type.CompositeDef;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 

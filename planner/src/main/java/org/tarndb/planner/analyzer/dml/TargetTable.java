@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer.dml;
 
-import org.tarndb.planner.expr.ColumnRef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -39,6 +38,7 @@ import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.RowExpr;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.RowField;

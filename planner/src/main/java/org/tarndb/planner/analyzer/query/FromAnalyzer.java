@@ -1,8 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.planner.expr.RowField;
-import org.tarndb.planner.analyzer.References;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -33,6 +30,7 @@ import org.tarndb.planner.analyzer.ExpressionDomains;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
+import org.tarndb.planner.analyzer.References;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.WriteTarget;
@@ -43,6 +41,7 @@ import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.catalog.ObjectName;
@@ -52,6 +51,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * The analyzer for the items of a FROM clause.
@@ -205,7 +205,10 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 if (i < alias.columns().size()) {
                     references.addField(row, query.columns().get(i).label());
                 }
-                rowType = !row.isPseudoType() && row.fields().size() == query.columns().size() ? row : null;
+                rowType = !row.isPseudoType()
+                                && row.fields().size() == query.columns().size()
+                        ? row
+                        : null;
             }
         }
         return FromItem.of(query, alias, null, node, rowType, environment);

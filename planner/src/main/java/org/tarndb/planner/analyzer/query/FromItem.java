@@ -13,7 +13,6 @@ import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
-import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -47,8 +46,8 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
         List<Expr> values = new ArrayList<>(OutputColumn.exprs(query.columns()));
         values.add(Literal.TRUE);
         List<Expr> hidden = List.of(new ColumnRef(columns.size(), SqlType.BOOLEAN, false));
-        Relation relation =
-                new Relation(alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, () -> rowType);
+        Relation relation = new Relation(
+                alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, () -> rowType);
         return new FromItem(
                 environment.subqueries().project(query.input(), values), new RowScope().add(relation, false), false);
     }

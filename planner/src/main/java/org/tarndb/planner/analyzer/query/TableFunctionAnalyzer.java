@@ -1,9 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.planner.analyzer.DomainBinder;
-import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +13,7 @@ import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.SnapshotRelation;
 import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.SnapshotArguments;
@@ -24,10 +21,13 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.scan.FunctionScan;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -163,7 +163,8 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         }
         List<SqlType.Field> fields = new ArrayList<>();
         for (Identifier name : Objects.requireNonNull(node.alias()).columns()) {
-            ColumnDef declared = environment.context().declare(node.columnTypes().get(fields.size()));
+            ColumnDef declared =
+                    environment.context().declare(node.columnTypes().get(fields.size()));
             fields.add(new SqlType.Field(name.text(), declared.type(), declared.domain()));
         }
         SqlType row = SqlType.row(fields);

@@ -1,16 +1,13 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.ObjectKind;
-import org.tarndb.storage.catalog.Dependency;
-import org.tarndb.storage.catalog.SchemaObject;
-import java.util.HashSet;
-import java.util.Set;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
@@ -32,8 +29,11 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ColumnDef.Generation;
+import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
@@ -136,7 +136,10 @@ final class ColumnDefinitions {
                         || reads(
                                 ddl.catalog().dependenciesOf(used).stream()
                                         .filter(edge -> edge.type() == Dependency.Type.NORMAL
-                                                && (edge.dependent().kind() == ObjectKind.COLUMN || !edge.dependent().kind().isPart()))
+                                                && (edge.dependent().kind() == ObjectKind.COLUMN
+                                                        || !edge.dependent()
+                                                                .kind()
+                                                                .isPart()))
                                         .map(Dependency::referenced)
                                         .toList(),
                                 object,

@@ -66,10 +66,13 @@ public final class CompositeTypeHandler extends ObjectHandler<CompositeTypeDef> 
         } else if (action instanceof AlterTableAction.RenameColumn rename) {
             int ordinal = NameResolver.requireColumn(type, rename.column());
             String name = requireFree(type, rename.newName());
-            ddl.schema().replaceObject(type.withColumn(ordinal, type.columns().get(ordinal).withName(name)));
+            ddl.schema()
+                    .replaceObject(
+                            type.withColumn(ordinal, type.columns().get(ordinal).withName(name)));
         } else if (action instanceof AlterTableAction.SetDataType set) {
             int ordinal = NameResolver.requireColumn(type, set.column());
-            ColumnDef column = new ColumnDefinitions(ddl, type.name()).withType(type.columns().get(ordinal), set.type());
+            ColumnDef column = new ColumnDefinitions(ddl, type.name())
+                    .withType(type.columns().get(ordinal), set.type());
             ddl.schema().replaceObject(type.withColumn(ordinal, column));
         }
     }

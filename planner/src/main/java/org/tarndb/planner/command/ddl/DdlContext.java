@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import java.util.Objects;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;

@@ -1,7 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.CompositeTypeDef;
-import org.tarndb.storage.type.CompositeDef;
 import static java.util.Objects.requireNonNull;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
@@ -17,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -31,6 +30,7 @@ import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;

@@ -208,8 +208,8 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
         if (column.containsType(domain.id())) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "cannot alter type \"" + domain.name() + "\" because column \"" + table.name() + "."
-                            + column.name() + "\" uses it");
+                    "cannot alter type \"" + domain.name() + "\" because column \"" + table.name() + "." + column.name()
+                            + "\" uses it");
         }
         return false;
     }

@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.CompositeTypeDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
@@ -17,6 +16,7 @@ import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.Namespace;
@@ -214,7 +214,10 @@ public final class ObjectCommands {
         SchemaObject relation = lockToComment(
                 ddl,
                 node,
-                names.find(node.name()) instanceof CompositeTypeDef ? ObjectType.TYPE : ddl.actualType(node.name(), node.type() == ObjectType.DOMAIN ? node.type() : ObjectType.TABLE));
+                names.find(node.name()) instanceof CompositeTypeDef
+                        ? ObjectType.TYPE
+                        : ddl.actualType(
+                                node.name(), node.type() == ObjectType.DOMAIN ? node.type() : ObjectType.TABLE));
         if (node.type() == ObjectType.COLUMN) {
             return ObjectAddress.column(relation, NameResolver.requireColumn(relation, member));
         }

@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.Catalog;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -17,6 +16,7 @@ import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -76,7 +76,11 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
         ddl.schema().replaceObject(renamed);
         for (int i = 0; i < users.size(); i++) {
             ObjectHandler.of(users.get(i))
-                    .rewriteBound(ddl, users.get(i), before.get(i), coercer -> new LabelRewriter(coercer, type, ddl.catalog()));
+                    .rewriteBound(
+                            ddl,
+                            users.get(i),
+                            before.get(i),
+                            coercer -> new LabelRewriter(coercer, type, ddl.catalog()));
         }
     }
 

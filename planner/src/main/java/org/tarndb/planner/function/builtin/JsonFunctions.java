@@ -1,6 +1,5 @@
 package org.tarndb.planner.function.builtin;
 
-import org.tarndb.storage.type.TypeKind;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The operators and functions for {@code json} and {@code jsonb}. */
 final class JsonFunctions implements FunctionLibrary {
