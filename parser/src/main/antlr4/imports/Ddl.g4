@@ -298,9 +298,8 @@ truncate
     : TRUNCATE TABLE? ONLY? qualifiedName (COMMA ONLY? qualifiedName)* ((RESTART | CONTINUE) IDENTITY)? dropBehavior?
     ;
 
-// The pairs of words are LANGUAGE and its name.
 doBlock
-    : DO (IDENTIFIER identifier STRING | STRING (IDENTIFIER identifier)?)
+    : DO (LANGUAGE identifier STRING | STRING (LANGUAGE identifier)?)
     ;
 
 lockTables

@@ -196,7 +196,7 @@ callArguments
     ;
 
 argument
-    : (identifier (ARROW | COLON_EQUAL))? expression
+    : VARIADIC? (identifier (ARROW | COLON_EQUAL))? expression
     ;
 
 nullTreatment

@@ -47,7 +47,9 @@ privilege
 
 grantTarget
     : (TABLE | SEQUENCE)? qualifiedName (COMMA qualifiedName)*
-    | (SCHEMA | DATABASE | ALL (TABLES | SEQUENCES) IN SCHEMA) identifier (COMMA identifier)*
+    | (SCHEMA | DATABASE | ALL (TABLES | SEQUENCES | FUNCTIONS | PROCEDURES | ROUTINES) IN SCHEMA)
+        identifier (COMMA identifier)*
+    | routineKind routineName (COMMA routineName)*
     ;
 
 setRole

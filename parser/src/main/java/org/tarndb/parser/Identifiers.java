@@ -11,6 +11,7 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.grammar.Keywords;
+import org.tarndb.parser.grammar.Tokenizer;
 
 /** Conversions between names and their SQL text. */
 public final class Identifiers {
@@ -27,6 +28,17 @@ public final class Identifiers {
     /** Returns the reserved or the non-reserved keywords in upper case. */
     public static Set<String> keywords(boolean reserved) {
         return reserved ? Keywords.reserved() : Keywords.nonReserved();
+    }
+
+    /** Returns whether a name is a reserved or non-reserved keyword. */
+    public static boolean isKeyword(String name) {
+        return Keywords.isKeyword(Tokenizer.lexer(name).nextToken().getType());
+    }
+
+    /** Returns whether a routine's parameter can have a name without quoting it. */
+    public static boolean canNameParameter(String name) {
+        return !of(name).quoted()
+                && !Keywords.isColumnWord(Tokenizer.lexer(name).nextToken().getType());
     }
 
     public static QualifiedName qualified(List<String> parts) {

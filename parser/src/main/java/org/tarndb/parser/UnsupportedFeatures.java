@@ -18,8 +18,8 @@ final class UnsupportedFeatures {
 
     private static final String OBJECTS =
             "(ACCESS METHOD|AGGREGATE|CAST|COLLATION|CONVERSION|DATABASE|DEFAULT PRIVILEGES|EVENT TRIGGER"
-                    + "|EXTENSION|FOREIGN DATA WRAPPER|FOREIGN TABLE|FUNCTION|GROUP|LANGUAGE|LARGE OBJECT"
-                    + "|MATERIALIZED VIEW|OPERATOR|POLICY|PROCEDURE|ROUTINE|RULE|SERVER|STATISTICS"
+                    + "|EXTENSION|FOREIGN DATA WRAPPER|FOREIGN TABLE|GROUP|LANGUAGE|LARGE OBJECT"
+                    + "|MATERIALIZED VIEW|OPERATOR|POLICY|RULE|SERVER|STATISTICS"
                     + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|TRIGGER|USER MAPPING)";
 
     /** Patterns for the start of a statement. */
@@ -27,7 +27,7 @@ final class UnsupportedFeatures {
             new Feature(
                     "(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:CONSTRAINT |TRUSTED |PROCEDURAL )*" + OBJECTS,
                     "$1 $2"),
-            new Feature("(CALL|CLUSTER|LISTEN|LOAD)", "$1"),
+            new Feature("(CLUSTER|LISTEN|LOAD)", "$1"),
             new Feature("DECLARE \\S+ (?:\\w+SENSITIVE )?(SCROLL|BINARY)", "a $1 cursor"),
             new Feature("(FETCH|MOVE) (PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|BACKWARD|-)", "$1 $2"),
             new Feature("(NOTIFY|PREPARE TRANSACTION|SECURITY LABEL)", "$1"),
@@ -35,8 +35,7 @@ final class UnsupportedFeatures {
             new Feature("(SET TRANSACTION SNAPSHOT|REINDEX (?:DATABASE|SCHEMA))", "$1"),
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ (TO|FROM)", "role membership"),
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ \\(", "a column privilege"),
-            new Feature(
-                    "(GRANT|REVOKE) .* ON (?:ALL )?(FUNCTION|PROCEDURE|ROUTINE|TYPE|DOMAIN|LANGUAGE)S?", "$1 ON $2"),
+            new Feature("(GRANT|REVOKE) .* ON (TYPE|DOMAIN|LANGUAGE)", "$1 ON $2"),
             new Feature("ALTER (USER|ROLE) \\S+ (SET|RESET|IN DATABASE)", "ALTER $1 ... $2"),
             new Feature("COMMENT ON ROLE", "COMMENT ON ROLE"),
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS RANGE", "a range type"));
@@ -55,12 +54,14 @@ final class UnsupportedFeatures {
             new Feature("EXCLUDE (USING|\\()", "an exclusion constraint"),
             new Feature("(ENABLE|DISABLE|FORCE|NO FORCE) ROW LEVEL SECURITY", "row-level security"),
             new Feature("((?:ENABLE|DISABLE) (?:TRIGGER|RULE)|OWNER TO|REPLICA IDENTITY|CLUSTER ON|TABLESPACE)", "$1"),
-            new Feature("(TABLESAMPLE|VARIADIC|SYSTEM_USER|COLLATION FOR|WHERE CURRENT OF|WITHOUT OVERLAPS)", "$1"),
+            new Feature("(TABLESAMPLE|SYSTEM_USER|COLLATION FOR|WHERE CURRENT OF|WITHOUT OVERLAPS)", "$1"),
             new Feature("(SEARCH) (DEPTH|BREADTH) FIRST", "the SEARCH clause"),
             new Feature("CYCLE (\\S+ )+SET", "the CYCLE clause"),
             new Feature("COPY \\( (INSERT|UPDATE|DELETE|MERGE)", "COPY of $1"),
             new Feature("(VALID UNTIL|CONNECTION LIMIT|IN ROLE|IN GROUP|GRANTED BY)", "$1"),
             new Feature("(RENAME TO|SET SCHEMA) \\S+ ONLINE", "ONLINE for the instant change $1"),
+            new Feature("(SUPPORT|TRANSFORM FOR TYPE|DEPENDS ON EXTENSION)", "$1"),
+            new Feature("BEGIN ATOMIC (\\S+ )*(CREATE|ALTER|DROP|CALL|SET)", "$2 in BEGIN ATOMIC"),
             new Feature("AS EXECUTE", "CREATE TABLE AS EXECUTE"),
             new Feature("RETURNING WITH", "RETURNING WITH"),
             new Feature("(SET|,) \\w+ \\[", "assignment to a subscript"),

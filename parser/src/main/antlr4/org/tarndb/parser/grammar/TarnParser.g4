@@ -5,7 +5,7 @@
  */
 parser grammar TarnParser;
 
-import Names, Expressions, Queries, Dml, Ddl, Users, Session, Snapshots;
+import Names, Expressions, Queries, Dml, Ddl, Routines, Users, Session, Snapshots;
 
 options {
     tokenVocab = TarnLexer;
@@ -28,6 +28,7 @@ statement
     | createView
     | createSequence
     | alterSequence
+    | routineStatement
     | createDomain
     | alterDomain
     | createCompositeType

@@ -3,13 +3,22 @@ package org.tarndb.parser.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One or more identifiers joined by dots: {@code name}, {@code schema.name}, {@code schema.table.column}. */
-public record QualifiedName(List<Identifier> parts, Position position) implements Node {
+/**
+ * One or more identifiers joined by dots: {@code name}, {@code schema.name}, {@code schema.table.column}.
+ *
+ * @param signature the parameter list with which a DDL statement selects one overload of a routine, or null
+ */
+public record QualifiedName(
+        List<Identifier> parts, @Nullable Node signature, Position position) implements Node {
     public QualifiedName {
         parts = List.copyOf(parts);
         if (parts.isEmpty()) {
             throw new IllegalArgumentException("a qualified name must have at least one part");
         }
+    }
+
+    public QualifiedName(List<Identifier> parts, Position position) {
+        this(parts, null, position);
     }
 
     public static QualifiedName of(Identifier identifier) {

@@ -24,6 +24,7 @@ public final class AstBuilder {
     final ConstraintBuilder constraints;
     final StatementBuilder statements;
     final DdlBuilder ddl;
+    final RoutineBuilder routines;
     final AlterTableBuilder alterTable;
 
     private AstBuilder(SourceText source) {
@@ -41,6 +42,7 @@ public final class AstBuilder {
         this.constraints = new ConstraintBuilder(this);
         this.statements = new StatementBuilder(this);
         this.ddl = new DdlBuilder(this);
+        this.routines = new RoutineBuilder(this);
         this.alterTable = new AlterTableBuilder(this);
     }
 

@@ -57,7 +57,7 @@ final class CallBuilder {
     }
 
     Expression function(FunctionCallContext context) {
-        QualifiedName name = builders.names.function(context.functionName());
+        QualifiedName name = builders.names.called(context.functionName());
         CallArgumentsContext arguments = context.callArguments();
         Window over = context.window() == null ? null : window(context.window());
         return new FunctionCall(
@@ -102,7 +102,14 @@ final class CallBuilder {
             if (name != null && !names.add(name.text())) {
                 throw builders.source.error(context, "argument name \"" + name + "\" used more than once", null);
             }
-            arguments.add(name == null ? value : new NamedArgument(name, value, name.position()));
+            boolean variadic = context.VARIADIC() != null;
+            if (variadic && arguments.size() < contexts.size() - 1) {
+                throw builders.source.error(context, "only the last argument can be VARIADIC", null);
+            }
+            arguments.add(
+                    name == null && !variadic
+                            ? value
+                            : new NamedArgument(variadic, name, value, builders.source.position(context)));
         }
         return arguments;
     }

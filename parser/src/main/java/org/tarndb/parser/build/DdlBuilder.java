@@ -431,9 +431,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitDoBlock(TarnParser.DoBlockContext context) {
-        if (context.identifier() != null
-                && !(context.IDENTIFIER().getText() + " " + context.identifier().getText())
-                        .equalsIgnoreCase("LANGUAGE plpgsql")) {
+        if (context.identifier() != null && !context.identifier().getText().equalsIgnoreCase("plpgsql")) {
             throw ParseException.of("0A000", source.position(context), "DO supports only LANGUAGE plpgsql");
         }
         return new DoBlock(LiteralBuilder.unquote(context.STRING()), source.position(context));

@@ -61,11 +61,11 @@ final class NameBuilder {
         return contexts.stream().map(this::qualified).toList();
     }
 
-    /** Builds the name of a function or type. */
-    QualifiedName function(FunctionNameContext context) {
+    /** Builds the name of a function. It keeps a {@code pg_catalog} qualifier, which excludes stored functions. */
+    QualifiedName called(FunctionNameContext context) {
         return context.identifier().isEmpty()
                 ? QualifiedName.of(identifier(context.getStart()))
-                : withoutCatalogSchema(new QualifiedName(identifiers(context.identifier()), source.position(context)));
+                : new QualifiedName(identifiers(context.identifier()), source.position(context));
     }
 
     /**

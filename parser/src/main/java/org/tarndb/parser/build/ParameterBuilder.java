@@ -41,6 +41,11 @@ final class ParameterBuilder {
         return count;
     }
 
+    /** Forgets the parameters so far, which belong to a routine and not to the statement that defines it. */
+    void reset() {
+        count = 0;
+    }
+
     private void numberMarkers(ParseTree tree) {
         if (tree instanceof ParameterContext parameter && parameter.QUESTION() != null) {
             markers.put(tree, markers.size());

@@ -73,7 +73,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     Statement build(StatementContext context) {
-        return context.getChild(0).accept(this);
+        return context.getChild(0).accept(context.routineStatement() == null ? this : builders.routines);
     }
 
     /** Delegates statements that have no visitor method in this class to {@link DdlBuilder}. */

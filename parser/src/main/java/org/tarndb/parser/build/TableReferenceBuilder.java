@@ -85,7 +85,7 @@ final class TableReferenceBuilder {
 
     private TableReference call(TableFactorContext factor) {
         TableCallContext context = factor.tableCall();
-        QualifiedName name = builders.names.function(context.functionName());
+        QualifiedName name = builders.names.called(context.functionName());
         List<Expression> arguments = context.subquery() == null
                 ? builders.calls.arguments(context.argument())
                 : List.of(builders.primaries.visitSubquery(context.subquery()));

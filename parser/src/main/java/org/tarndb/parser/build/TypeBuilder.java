@@ -84,7 +84,7 @@ final class TypeBuilder {
             boolean impliesLengthOne = defaultLength && name.equals("bpchar") && modifiers.isEmpty();
             return builtin(name, impliesLengthOne ? List.of(1) : modifiers, null, position);
         }
-        QualifiedName name = names.function(context.functionName());
+        QualifiedName name = NameBuilder.withoutCatalogSchema(names.called(context.functionName()));
         String internal = name.last().quoted() ? null : INTERNAL_NAMES.get(name.toString());
         if (internal == null) {
             return new TypeName(name, modifiers, null, false, position);

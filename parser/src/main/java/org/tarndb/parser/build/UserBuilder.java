@@ -35,10 +35,12 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
     private static final Set<String> SUPPORTED = Set.of("superuser", "login", "inherit");
 
     private final NameBuilder names;
+    private final RoutineBuilder routines;
     private final SourceText source;
 
     UserBuilder(AstBuilder builders) {
         this.names = builders.names;
+        this.routines = builders.routines;
         this.source = builders.source;
     }
 
@@ -121,20 +123,26 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
                 words(context.privileges().privilege()),
                 type(target),
                 target.ALL() != null,
-                target.identifier().isEmpty()
-                        ? names.qualified(target.qualifiedName())
-                        : words(target.identifier()).stream()
-                                .map(QualifiedName::of)
-                                .toList(),
+                names(target),
                 words(context.userNames().userName()),
                 context.OPTION() != null,
                 StatementBuilder.behavior(context.dropBehavior()),
                 source.position(context));
     }
 
+    private List<QualifiedName> names(TarnParser.GrantTargetContext target) {
+        if (target.routineKind() != null) {
+            return routines.names(target.routineName());
+        }
+        return target.identifier().isEmpty()
+                ? names.qualified(target.qualifiedName())
+                : words(target.identifier()).stream().map(QualifiedName::of).toList();
+    }
+
     private static ObjectType type(TarnParser.GrantTargetContext context) {
         if (context.ALL() != null) {
-            return context.TABLES() != null ? ObjectType.TABLE : ObjectType.SEQUENCE;
+            return ObjectType.valueOf(
+                    context.getChild(1).getText().toUpperCase(Locale.ROOT).replaceFirst("S$", ""));
         }
         return context.getChild(0) == context.qualifiedName(0)
                 ? ObjectType.TABLE

@@ -31,6 +31,13 @@ public final class Keywords {
         return isReserved(tokenType) || NON_RESERVED.contains(tokenType);
     }
 
+    /** Returns whether a token type is a non-reserved keyword that cannot name a function, type or parameter. */
+    public static boolean isColumnWord(int tokenType) {
+        return TarnParser._ATN
+                .nextTokens(TarnParser._ATN.ruleToStartState[TarnParser.RULE_columnWord])
+                .contains(tokenType);
+    }
+
     public static boolean isReserved(int tokenType) {
         String word = text(tokenType);
         return word != null && Character.isLetter(word.charAt(0)) && !NON_RESERVED.contains(tokenType);

@@ -35,7 +35,7 @@ final class DmlPrinter {
     }
 
     private SqlBuffer insert(Insert node) {
-        out.add("INSERT INTO ").name(node.table());
+        out.add("INSERT INTO ").target(node.table());
         alias(node.alias()).names(node.columns());
         overriding(node.overriding());
         if (node.source() == null) {
@@ -50,7 +50,7 @@ final class DmlPrinter {
     }
 
     private SqlBuffer update(Update node) {
-        out.add("UPDATE ").name(node.table());
+        out.add("UPDATE ").target(node.table());
         alias(node.alias())
                 .add(" SET ")
                 .list(node.assignments(), this::assignment)
@@ -60,13 +60,13 @@ final class DmlPrinter {
     }
 
     private SqlBuffer delete(Delete node) {
-        out.add("DELETE FROM ").name(node.table());
+        out.add("DELETE FROM ").target(node.table());
         alias(node.alias()).clause(" USING ", node.using(), out::table).clause(" WHERE ", node.where());
         return returning(node.returning());
     }
 
     private SqlBuffer merge(Merge node) {
-        out.add("MERGE INTO ").name(node.table());
+        out.add("MERGE INTO ").target(node.table());
         alias(node.alias()).add(" USING ").table(node.source()).add(" ON ").expression(node.on());
         node.branches().forEach(this::mergeBranch);
         return returning(node.returning());

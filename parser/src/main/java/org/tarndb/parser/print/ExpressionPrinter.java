@@ -312,7 +312,8 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitNamedArgument(NamedArgument node) {
-        return out.name(node.name()).add(" => ").expression(node.value());
+        out.addIf(node.variadic(), "VARIADIC ");
+        return (node.name() == null ? out : out.name(node.name()).add(" => ")).expression(node.value());
     }
 
     @Override
@@ -321,7 +322,7 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
     }
 
     private SqlBuffer call(FunctionCall call) {
-        out.name(call.name()).add("(").addIf(call.distinct(), "DISTINCT ").addIf(call.star(), "*");
+        out.function(call.name()).add("(").addIf(call.distinct(), "DISTINCT ").addIf(call.star(), "*");
         out.list(call.arguments(), out::expression)
                 .orderBy(" ORDER BY ", call.orderBy())
                 .add(")");

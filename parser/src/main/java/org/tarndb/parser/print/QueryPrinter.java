@@ -227,7 +227,7 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
     @Override
     public SqlBuffer visitTableFunction(TableFunction node) {
         out.addIf(node.lateral(), "LATERAL ")
-                .name(node.name())
+                .function(node.name())
                 .add("(")
                 .list(node.arguments(), out::expression)
                 .add(")")

@@ -71,6 +71,14 @@ final class SqlBuffer {
         return name(rewriter.column(name));
     }
 
+    SqlBuffer function(QualifiedName name) {
+        return name(rewriter.function(name));
+    }
+
+    SqlBuffer target(QualifiedName name) {
+        return name(rewriter.target(name));
+    }
+
     SqlBuffer name(QualifiedName name) {
         String separator = "";
         for (Identifier part : name.parts()) {

@@ -13,6 +13,15 @@ public interface SqlRewriter {
         return name;
     }
 
+    default QualifiedName function(QualifiedName name) {
+        return name;
+    }
+
+    /** Returns the name to print for the table that a statement modifies. */
+    default QualifiedName target(QualifiedName name) {
+        return name;
+    }
+
     default NamedTable table(NamedTable table) {
         return table;
     }

@@ -31,8 +31,13 @@ public enum Completeness {
         if (visible.isEmpty()) {
             return EMPTY;
         }
+        ScriptSplitter.Terminators terminators = new ScriptSplitter.Terminators();
+        boolean terminated = false;
+        for (Token token : visible) {
+            terminated = terminators.test(token);
+        }
         return switch (visible.get(visible.size() - 1).getType()) {
-            case TarnLexer.SEMICOLON -> COMPLETE;
+            case TarnLexer.SEMICOLON -> terminated ? COMPLETE : NO_SEMICOLON;
             case TarnLexer.UNCLOSED_STRING -> OPEN_STRING;
             case TarnLexer.UNCLOSED_IDENTIFIER -> OPEN_IDENTIFIER;
             case TarnLexer.UNCLOSED_COMMENT -> OPEN_COMMENT;

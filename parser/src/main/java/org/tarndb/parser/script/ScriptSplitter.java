@@ -8,7 +8,7 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.Tokenizer;
 
-/** A splitter that divides a script into statements at semicolons outside strings, quoted identifiers and comments. */
+/** A splitter that divides a script into statements at semicolons outside strings, quoted identifiers, comments and BEGIN ATOMIC. */
 public final class ScriptSplitter {
 
     private final String script;
@@ -30,8 +30,9 @@ public final class ScriptSplitter {
 
     private List<ScriptStatement> run() {
         int offset = 0;
+        Terminators terminators = new Terminators();
         for (Token token : Tokenizer.tokens(script).getTokens()) {
-            if (token.getType() == Token.EOF || token.getType() == TarnLexer.SEMICOLON) {
+            if (token.getType() == Token.EOF || terminators.test(token)) {
                 finish();
             } else if (token.getChannel() == Token.DEFAULT_CHANNEL) {
                 extend(token, offset);
@@ -54,5 +55,44 @@ public final class ScriptSplitter {
             statements.add(new ScriptStatement(script.substring(start.offset(), end), start));
         }
         start = null;
+    }
+
+    /** A test for the semicolons that end statements. It must see all tokens in order. */
+    static final class Terminators {
+
+        private int previous = TarnLexer.SEMICOLON;
+        private boolean inCreate;
+        private int parentheses;
+
+        /** The number of BEGIN ATOMIC and CASE constructs of a routine body that have not reached their END. */
+        private int depth;
+
+        boolean test(Token token) {
+            if (token.getChannel() != Token.DEFAULT_CHANNEL) {
+                return false;
+            }
+            int type = previous == TarnLexer.DOT || previous == TarnLexer.AS ? label(token) : token.getType();
+            if (previous == TarnLexer.SEMICOLON && depth == 0) {
+                inCreate = type == TarnLexer.CREATE;
+                parentheses = 0;
+            }
+            switch (type) {
+                case TarnLexer.LPAREN -> parentheses++;
+                case TarnLexer.RPAREN -> parentheses--;
+                case TarnLexer.ATOMIC ->
+                    depth += inCreate && previous == TarnLexer.BEGIN && parentheses == 0 && depth == 0 ? 1 : 0;
+                case TarnLexer.CASE -> depth += depth > 0 ? 1 : 0;
+                case TarnLexer.END -> depth -= depth > 0 ? 1 : 0;
+                default -> {}
+            }
+            previous = type;
+            return type == TarnLexer.SEMICOLON && depth == 0;
+        }
+
+        private static int label(Token token) {
+            return token.getType() == TarnLexer.CASE || token.getType() == TarnLexer.END
+                    ? TarnLexer.IDENTIFIER
+                    : token.getType();
+        }
     }
 }

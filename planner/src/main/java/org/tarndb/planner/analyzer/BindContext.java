@@ -6,8 +6,12 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Parameter;
@@ -20,11 +24,18 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -42,9 +53,10 @@ public final class BindContext {
     /** The maximum width of a select list or a join. */
     public static final int MAX_COLUMNS = 10_000;
 
+    private static final int MAX_INLINED_BODIES = 500;
+
     /** The functions that PostgreSQL keeps outside {@code pg_catalog}, so that clients qualify them with another schema. */
-    private static final Set<String> EXTENSION_FUNCTIONS =
-            Set.of("uuid_generate_v4", "gen_random_uuid", "_pg_expandarray");
+    static final Set<String> EXTENSION_FUNCTIONS = Set.of("uuid_generate_v4", "gen_random_uuid", "_pg_expandarray");
 
     private final ParameterTypes parameters;
     private final boolean allowsParameters;
@@ -58,6 +70,18 @@ public final class BindContext {
     private @Nullable EvaluationContext statement;
     private @Nullable VariableBinder variables;
     private int depth;
+
+    /** The search path and user of the statement, which apply to the bodies of functions even in stored SQL. */
+    private SearchPath sessionPath;
+
+    /** The test for the routines that the current stored SQL may call, or null outside stored SQL. */
+    private @Nullable Predicate<RoutineDef> storedCalls;
+
+    /** The context of the statement into which this one's function body is inlined, or this context. */
+    private BindContext root = this;
+
+    private int inlinedBodies;
+    private List<Long> inlining = List.of();
     private int sideEffects;
     private boolean locksRows;
     private boolean stateful;
@@ -75,6 +99,7 @@ public final class BindContext {
             PrivilegeCollector privileges) {
         this.privileges = privileges;
         this.names = names;
+        this.sessionPath = names.path();
         this.allowsParameters = parameters != null;
         this.parameters = parameters == null ? new ParameterTypes(List.of()) : parameters;
         this.cancellation = cancellation;
@@ -84,6 +109,26 @@ public final class BindContext {
     /** Creates the context for an expression that has no parameters. */
     public static BindContext of(Catalog catalog, SearchPath path) {
         return new BindContext(new NameResolver(catalog, path), null, Cancellation.never());
+    }
+
+    /** Creates the context for expressions that the catalog stores. See {@link #inStoredSql}. */
+    public static BindContext ofStoredSql(Catalog catalog) {
+        BindContext context = of(catalog, SearchPath.of(Catalog.DEFAULT_SCHEMA));
+        context.sessionPath = SearchPath.of();
+        context.storedCalls = routine -> true;
+        return context;
+    }
+
+    /** Resolves names as the body of a new routine will: with its own search path, and with the routine in the catalog. */
+    public void enterRoutine(RoutineDef routine) {
+        String path = routine.attributes().settings().get("search_path");
+        List<String> schemas = path == null ? null : Identifiers.split(path, ',');
+        sessionPath = schemas == null ? sessionPath : sessionPath.withSchemas(schemas);
+        if (routine.name().isTemporary()) {
+            sessionPath = sessionPath.withTemporarySchema(routine.name().schema());
+        }
+        names = new NameResolver(
+                names.catalog().withSchema(routine.name().schema()).withObject(routine), sessionPath);
     }
 
     public NameResolver names() {
@@ -145,6 +190,17 @@ public final class BindContext {
      * schema and are not added to {@link #references}.
      */
     public <T> T inStoredSql(Supplier<T> analysis) {
+        return inStoredSql(routine -> true, analysis);
+    }
+
+    /** Analyzes stored SQL whose calls ignore the overloads that have been created since it was bound. */
+    public <T> T inStoredSql(StoredSql sql, Supplier<T> analysis) {
+        return inStoredSql(routine -> sql.uses().contains(ObjectAddress.of(routine)), analysis);
+    }
+
+    private <T> T inStoredSql(Predicate<RoutineDef> calls, Supplier<T> analysis) {
+        Predicate<RoutineDef> outerCalls = storedCalls;
+        storedCalls = calls;
         NameResolver outerNames = names;
         References outerReferences = references;
         names = new NameResolver(
@@ -156,6 +212,7 @@ public final class BindContext {
         } finally {
             names = outerNames;
             references = outerReferences;
+            storedCalls = outerCalls;
         }
     }
 
@@ -185,6 +242,46 @@ public final class BindContext {
         return variables == null || !name.isSimple()
                 ? null
                 : variables.variables().tables().get(name.last().text());
+    }
+
+    /** Returns whether stored SQL is being analyzed, in which an unqualified function is always built in. */
+    boolean isStoredSql() {
+        return storedCalls != null;
+    }
+
+    boolean mayCall(RoutineDef routine) {
+        return storedCalls == null || storedCalls.test(routine);
+    }
+
+    /** Records a call that runs nested statements. They may write even below a stable function, so it is not lazy. */
+    public void recordCall(Routine routine) {
+        sideEffects += routine.isReadOnly() ? 0 : 1;
+        stateful = true;
+    }
+
+    /** Binds the body of a function in a context of its own. Returns null if the function must be called instead. */
+    @Nullable
+    Expr inline(RoutineDef routine, Function<BindContext, @Nullable Expr> binder) {
+        UserDef user = names.catalog().access().user(sessionPath.user());
+        if (inlining.contains(routine.id())
+                || ++root.inlinedBodies > MAX_INLINED_BODIES
+                || (user != null && !new Authorizer(names.catalog(), user.id()).has(routine, Privilege.EXECUTE))) {
+            return null;
+        }
+        BindContext inner = new BindContext(new NameResolver(names.catalog(), sessionPath), null, cancellation);
+        inner.root = root;
+        inner.depth = depth;
+        inner.inlining =
+                Stream.concat(inlining.stream(), Stream.of(routine.id())).toList();
+        if (routine.form() != RoutineDef.Form.STRING) {
+            inner.storedCalls = other -> routine.body().uses().contains(ObjectAddress.of(other));
+        }
+        Expr body = binder.apply(inner);
+        if (body != null) {
+            sideEffects += inner.sideEffects;
+            stateful |= inner.stateful;
+        }
+        return body;
     }
 
     /** Sets the execution that causes the statement to be planned. */
@@ -248,13 +345,14 @@ public final class BindContext {
         return names;
     }
 
-    /** Returns the registry name of a function. No schema other than {@code pg_catalog} contains functions. */
+    /** Returns the name under which the registry would list a function. */
     public String functionName(FunctionCall call) {
-        if (EXTENSION_FUNCTIONS.contains(call.name().last().text())) {
-            return call.name().last().text();
-        }
         QualifiedName schema = call.name().qualifier();
-        if (schema != null) {
+        String last = call.name().last().text();
+        if (schema == null || schema.last().text().equals(Catalog.PG_CATALOG) || EXTENSION_FUNCTIONS.contains(last)) {
+            return last;
+        }
+        if (!SearchPath.isTemporary(names.path().expand(schema.last().text()))) {
             names.requireSchema(schema.last().text());
         }
         return call.name().toString();

@@ -28,8 +28,8 @@ public enum CallKind {
         this.code = code;
     }
 
-    /** Classifies a call. Returns null for a scalar or unknown function. */
-    public static @Nullable CallKind of(FunctionCall call) {
+    /** Classifies a call of a built-in function. Returns null for a scalar or unknown function. */
+    static @Nullable CallKind of(FunctionCall call) {
         String name = call.name().last().text();
         if (call.over() != null) {
             return WINDOW;
@@ -39,6 +39,14 @@ public enum CallKind {
         }
         if (call.withinGroup().isEmpty() && BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.WINDOW)) {
             throw errorAt(call, ErrorCode.WRONG_OBJECT_TYPE, "window function " + name + " requires an OVER clause");
+        }
+        CallKind kind = ofBuiltIn(name);
+        return kind == WINDOW ? AGGREGATE : kind;
+    }
+
+    static @Nullable CallKind ofBuiltIn(String name) {
+        if (BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.WINDOW)) {
+            return WINDOW;
         }
         if (BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.AGGREGATE)
                 || BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.ORDERED_SET_AGGREGATE)) {

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
@@ -23,6 +24,7 @@ import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -38,6 +40,7 @@ public final class Coercer {
     private final ParameterTypes parameters;
     private final IdentityHashMap<Object, SqlType> literalTypes = new IdentityHashMap<>(0);
     private final IdentityHashMap<Object, String> fixedLiterals = new IdentityHashMap<>(0);
+    private final IdentityHashMap<QualifiedName, RoutineDef> routines = new IdentityHashMap<>(0);
     private @Nullable EvaluationContext definingStatement;
 
     Coercer(BindContext context) {
@@ -175,6 +178,15 @@ public final class Coercer {
      */
     public @Nullable SqlType typeOf(String literal) {
         return literalTypes.get(literal);
+    }
+
+    void setRoutine(QualifiedName name, RoutineDef routine) {
+        routines.put(name, routine);
+    }
+
+    /** Returns the stored routine that the name instance of a bound call denotes, or null if it is built in. */
+    public @Nullable RoutineDef routineOf(QualifiedName name) {
+        return routines.get(name);
     }
 
     /** Treats an untyped literal or parameter as text. */

@@ -312,10 +312,25 @@ public final class ExpressionBinder {
         return subquery;
     }
 
+    /** Classifies a call. Returns null for a scalar or unknown function. */
+    public @Nullable CallKind kindOf(FunctionCall node) {
+        RoutineBinder stored = node.over() == null ? RoutineBinder.of(context, node) : null;
+        return stored == null ? CallKind.of(node) : stored.kind(this);
+    }
+
+    /** Returns whether a call resolves to a stored function. If built-in ones compete, this binds the arguments. */
+    public boolean callsStoredFunction(FunctionCall node) {
+        RoutineBinder stored = RoutineBinder.of(context, node);
+        return stored != null && stored.isChosen(this);
+    }
+
     Expr nonScalarCall(FunctionCall node, CallKind kind) {
         Expr result = scope.call(node, kind);
         if (result == null) {
             throw kind.notAllowedIn(clause, node);
+        }
+        if (context.coercer().routineOf(node.name()) != null) {
+            RoutineBinder.requireDefinedResult(result.type(), node);
         }
         setReturningCalls += kind == CallKind.SET_RETURNING ? 1 : 0;
         return result;

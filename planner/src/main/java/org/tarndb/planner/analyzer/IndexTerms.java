@@ -5,7 +5,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 
 /** The bound index expressions and partial index predicates of tables. Thread-safe. */
@@ -21,7 +20,7 @@ public final class IndexTerms {
         TableTerms terms = CACHE.getIfPresent(table);
         if (terms == null) {
             ExpressionBinder binder = new ExpressionBinder(
-                    BindContext.of(catalog, SearchPath.DEFAULT), RowScope.of(table, null), "index expressions");
+                    BindContext.ofStoredSql(catalog), RowScope.of(table, null), "index expressions");
             terms = TableTerms.of(table, sql -> binder.bind(new SqlParser().parseExpression(sql)));
             CACHE.put(table, terms);
         }

@@ -64,6 +64,7 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
@@ -139,6 +140,10 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     private Expr withDomain(Expression node, String function, List<Expression> arguments, Expr call) {
+        RoutineDef stored = node instanceof FunctionCall named ? coercer.routineOf(named.name()) : null;
+        if (stored != null) {
+            return domains.set(node, stored.result().value().domain(), call);
+        }
         return domains.set(
                 node,
                 domains.ofCall(function, arguments, call.type().kind()),
@@ -239,7 +244,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitFunctionCall(FunctionCall node) {
-        CallKind kind = CallKind.of(node);
+        CallKind kind = binder.kindOf(node);
         if (kind != null) {
             List<Expression> arguments = new ArrayList<>(node.arguments());
             node.withinGroup().forEach(key -> arguments.add(key.expression()));
@@ -255,18 +260,28 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     private Expr scalarCall(String function, FunctionCall node) {
-        List<Expression> arguments = new ArrayList<>(node.arguments());
-        if (UNIT_FIRST.contains(function) && !arguments.isEmpty() && arguments.get(0) instanceof ColumnReference unit) {
+        RoutineBinder stored = RoutineBinder.of(context, node);
+        List<Expression> arguments = new ArrayList<>(RoutineBinder.values(node));
+        if (stored == null
+                && UNIT_FIRST.contains(function)
+                && !arguments.isEmpty()
+                && arguments.get(0) instanceof ColumnReference unit) {
             arguments.set(0, new StringLiteral(unit.name().toString(), unit.position()));
         }
+        List<Expr> bound = binder.bindOperands(arguments);
+        RoutineBinder.Bound routine = stored == null ? null : stored.bind(bound, false);
+        if (stored != null && routine != null) {
+            return stored.toExpr(routine);
+        }
         List<String> names = new ArrayList<>();
-        for (int i = 0; i < arguments.size(); i++) {
-            if (arguments.get(i) instanceof NamedArgument named) {
+        for (Expression argument : node.arguments()) {
+            if (argument instanceof NamedArgument named) {
+                if (named.name() == null || named.variadic()) {
+                    throw StatementErrors.unsupported("VARIADIC in a call of this function", named);
+                }
                 names.add(named.name().text());
-                arguments.set(i, named.value());
             }
         }
-        List<Expr> bound = binder.bindOperands(arguments);
         DomainDef.Use domain = function.equals("pg_typeof") && bound.size() == 1 ? domains.of(arguments.get(0)) : null;
         if (domain != null) {
             return coercer.coerce(Call.of("regtype", new Literal(SqlType.BIGINT, domain.oid())), SqlType.TEXT);

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.ViewDef;
 
@@ -29,7 +30,15 @@ public final class PrivilegeCollector {
         requirements.add(new Requirement(object, privilege, view));
     }
 
-    /** Records the name of a system view or a type, as a test that it denotes the same built-in object in a catalog. */
+    /** Records the call of a routine. Even in a view, it is the current user who needs the privilege. */
+    void addCall(RoutineDef routine) {
+        Requirement required = new Requirement(routine, Privilege.EXECUTE, null);
+        if (requirements.stream().noneMatch(known -> known.object() == routine)) {
+            requirements.add(required);
+        }
+    }
+
+    /** Records the name of a system view, type or function, as a test that it denotes the same built-in object in a catalog. */
     public void addBuiltIn(Predicate<Catalog> resolves) {
         builtIns.add(resolves);
     }

@@ -5,6 +5,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 
@@ -29,7 +30,9 @@ public record RequiredPrivileges(List<Requirement> requirements, List<Predicate<
     /** Throws INSUFFICIENT_PRIVILEGE unless a user may run the plan. */
     public void check(Authorizer user) {
         for (Requirement required : requirements) {
-            if (required.view == null) {
+            if (required.privilege == Privilege.EXECUTE) {
+                user.require(ObjectAddress.of(required.object), Privilege.EXECUTE); // Binding has checked the schema.
+            } else if (required.view == null) {
                 user.require(required.object, required.privilege);
             } else if (!user.asOwnerOf(required.view).has(required.object, required.privilege)) {
                 throw Authorizer.denied(required.object);

@@ -149,7 +149,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
         for (SchemaObject object : environment.objects()) {
             catalog = catalog.withSchema(object.name().schema()).withObject(object);
         }
-        return BindContext.of(catalog, SearchPath.DEFAULT);
+        return BindContext.ofStoredSql(catalog);
     }
 
     private static void requireReproducible(boolean reproducible, String sql) {

@@ -59,6 +59,11 @@ public final class Arguments {
         return values.length;
     }
 
+    /** Returns a copy of the values. */
+    public @Nullable Object[] toArray() {
+        return values.clone();
+    }
+
     public boolean isNull(int index) {
         return values[index] == null;
     }

@@ -79,7 +79,7 @@ public final class Declarations {
         Volatility volatility = Volatility.IMMUTABLE;
         Input input = Input.TIME_ZONE;
 
-        private Declaration(Kind kind, String signature, String description, Object implementation) {
+        Declaration(Kind kind, String signature, String description, Object implementation) {
             this.kind = kind;
             this.signature = signature;
             this.description = description;

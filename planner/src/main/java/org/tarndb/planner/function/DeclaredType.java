@@ -8,7 +8,13 @@ import org.tarndb.storage.type.TypeKind;
 
 /** A type in a function signature: a SQL type or one of PostgreSQL's pseudo-types. */
 sealed interface DeclaredType {
-    record Concrete(SqlType type) implements DeclaredType {
+    /** @param domainOid the OID of a domain whose base is {@code type}, or 0 */
+    record Concrete(SqlType type, long domainOid) implements DeclaredType {
+
+        Concrete(SqlType type) {
+            this(type, 0);
+        }
+
         @Override
         public String toString() {
             return type.toString();
@@ -22,6 +28,7 @@ sealed interface DeclaredType {
         ANYENUM,
         ANYARRAY,
         ANYCOMPATIBLE,
+        ANYCOMPATIBLENONARRAY,
         ANYCOMPATIBLEARRAY,
         RECORD;
 
@@ -31,13 +38,13 @@ sealed interface DeclaredType {
 
         /** Returns whether the arguments need only a common type, rather than the same type. */
         boolean isCompatible() {
-            return this == ANYCOMPATIBLE || this == ANYCOMPATIBLEARRAY;
+            return this == ANYCOMPATIBLE || this == ANYCOMPATIBLENONARRAY || this == ANYCOMPATIBLEARRAY;
         }
 
         boolean accepts(TypeKind kind) {
             return switch (this) {
                 case ANY, ANYELEMENT, ANYCOMPATIBLE -> true;
-                case ANYNONARRAY -> kind != TypeKind.ARRAY;
+                case ANYNONARRAY, ANYCOMPATIBLENONARRAY -> kind != TypeKind.ARRAY;
                 case RECORD -> kind == TypeKind.ROW;
                 case ANYENUM -> kind == TypeKind.ENUM;
                 case ANYARRAY, ANYCOMPATIBLEARRAY -> kind == TypeKind.ARRAY;

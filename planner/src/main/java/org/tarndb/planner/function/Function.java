@@ -1,6 +1,6 @@
 package org.tarndb.planner.function;
 
-/** A function or operator that an expression can call. Instances are compared by identity. */
+/** A function or operator that an expression can call. Built-in ones are compared by identity. */
 public sealed interface Function permits Intrinsic, FunctionDefinition {
     /** The conditions under which a function returns NULL. */
     enum NullPolicy {

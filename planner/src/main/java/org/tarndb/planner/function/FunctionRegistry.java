@@ -126,6 +126,10 @@ public final class FunctionRegistry {
                         .toList());
     }
 
+    public boolean contains(String name) {
+        return !firstOverloads(name).isEmpty();
+    }
+
     /** Returns whether a name has an overload of the specified kind. */
     public boolean hasKind(String name, FunctionDefinition.Kind kind) {
         for (FunctionDefinition overload : firstOverloads(name)) {
@@ -176,7 +180,7 @@ public final class FunctionRegistry {
                 .toList();
     }
 
-    private List<FunctionDefinition> overloads(String name) {
+    List<FunctionDefinition> overloads(String name) {
         List<FunctionDefinition> overloads = new ArrayList<>();
         builtIn.forEach(index -> overloads.addAll(index.find(name)));
         return overloads.isEmpty() ? application.find(name) : overloads;

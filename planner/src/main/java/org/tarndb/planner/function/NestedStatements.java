@@ -1,6 +1,7 @@
 package org.tarndb.planner.function;
 
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -8,8 +9,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The means by which a running statement executes others, as a function or a DO block does. They share its transaction,
- * cancellation and timeout, and cannot end the transaction. Must be used on the session's thread.
+ * The means by which a running statement executes others, as a function or a DO block does. They share its transaction, cancellation and timeout. Must be used on the session's thread.
  */
 public interface NestedStatements {
     /**
@@ -36,6 +36,26 @@ public interface NestedStatements {
      * @param maxRows the number of rows that the caller reads at most, or 0. Later rows have no side effects.
      */
     Result execute(PreparedSql statement, Parameters values, boolean readOnly, long maxRows);
+
+    /**
+     * Calls a stored routine with its privileges and settings. See {@link RoutineLanguage.Invocation} for the parameters.
+     *
+     * @throws TarnException INSUFFICIENT_PRIVILEGE unless the user may execute the routine, or it is a trigger's
+     */
+    @Nullable
+    Object call(
+            Routine routine,
+            @Nullable Object[] arguments,
+            @Nullable Consumer<@Nullable Object> rows,
+            RoutineLanguage.@Nullable TriggerData trigger);
+
+    /**
+     * Commits or rolls back. Later nested statements run in a new transaction.
+     *
+     * @param chain whether the new transaction has the same modes
+     * @throws TarnException INVALID_TRANSACTION_TERMINATION inside a transaction block, a function or {@link #atomically}
+     */
+    void endTransaction(boolean commit, boolean chain);
 
     /** Returns the catalog that the next statement would see. */
     Catalog catalog();

@@ -52,9 +52,12 @@ final class OverloadResolver {
     /** Returns the best overload, or null if none accepts the arguments. Throws if the choice is ambiguous. */
     @Nullable
     FunctionDefinition choose(List<FunctionDefinition> overloads) {
-        List<FunctionDefinition> candidates = overloads.stream()
-                .filter(overload -> accepts(overload.signature()))
-                .toList();
+        return choose(overloads, FunctionDefinition::signature);
+    }
+
+    <T> @Nullable T choose(List<T> overloads, java.util.function.Function<T, Signature> signatures) {
+        List<Signature> all = overloads.stream().map(signatures).toList();
+        List<Signature> candidates = all.stream().filter(this::accepts).toList();
         candidates = best(candidates, signature -> count(i -> isSame(signature.typeOf(i), types.get(i))));
         candidates = best(
                 candidates,
@@ -65,13 +68,17 @@ final class OverloadResolver {
             candidates = assumeKnownType(preferCategories(candidates));
         }
         if (candidates.size() > 1) {
-            throw error(ErrorCode.AMBIGUOUS_FUNCTION, "is not unique")
-                    .withHint("Could not choose a best candidate. You might need to add explicit type casts.");
+            throw ambiguous();
         }
-        return candidates.isEmpty() ? null : candidates.get(0);
+        return candidates.isEmpty() ? null : overloads.get(all.indexOf(candidates.get(0)));
     }
 
-    private boolean accepts(Signature signature) {
+    TarnException ambiguous() {
+        return error(ErrorCode.AMBIGUOUS_FUNCTION, "is not unique")
+                .withHint("Could not choose a best candidate. You might need to add explicit type casts.");
+    }
+
+    boolean accepts(Signature signature) {
         if (!signature.acceptsCount(types.size())) {
             return false;
         }
@@ -107,11 +114,11 @@ final class OverloadResolver {
     }
 
     /** Chooses a category for each unknown argument, favoring strings, and keeps the candidates that take it. */
-    private List<FunctionDefinition> preferCategories(List<FunctionDefinition> candidates) {
-        List<FunctionDefinition> kept = new ArrayList<>(candidates);
+    private List<Signature> preferCategories(List<Signature> candidates) {
+        List<Signature> kept = new ArrayList<>(candidates);
         for (int i : IntStream.range(0, types.size()).filter(this::isUnknown).toArray()) {
             List<TypeKind> categories = candidates.stream()
-                    .map(candidate -> category(candidate.signature().typeOf(i)))
+                    .map(candidate -> category(candidate.typeOf(i)))
                     .distinct()
                     .toList();
             if (categories.size() > 1 && !categories.contains(TypeKind.TEXT)) {
@@ -127,7 +134,7 @@ final class OverloadResolver {
     }
 
     /** If all known arguments have one type, keeps the candidates that would accept it for the unknown ones too. */
-    private List<FunctionDefinition> assumeKnownType(List<FunctionDefinition> candidates) {
+    private List<Signature> assumeKnownType(List<Signature> candidates) {
         List<SqlType> known = types.stream()
                 .filter(type -> type.kind() != TypeKind.UNKNOWN)
                 .map(SqlType::unconstrained)
@@ -140,17 +147,13 @@ final class OverloadResolver {
         return best(candidates, signature -> assumed.accepts(signature) ? 1 : 0);
     }
 
-    private static List<FunctionDefinition> best(List<FunctionDefinition> candidates, ToIntFunction<Signature> score) {
+    private static List<Signature> best(List<Signature> candidates, ToIntFunction<Signature> score) {
         if (candidates.size() <= 1) {
             return candidates;
         }
-        int highest = candidates.stream()
-                .map(FunctionDefinition::signature)
-                .mapToInt(score)
-                .max()
-                .orElseThrow();
+        int highest = candidates.stream().mapToInt(score).max().orElseThrow();
         return candidates.stream()
-                .filter(candidate -> score.applyAsInt(candidate.signature()) == highest)
+                .filter(candidate -> score.applyAsInt(candidate) == highest)
                 .toList();
     }
 
@@ -163,7 +166,9 @@ final class OverloadResolver {
     }
 
     private static boolean isSame(DeclaredType declared, SqlType type) {
-        return declared instanceof Concrete concrete && concrete.type().equals(type.unconstrained());
+        return declared instanceof Concrete concrete
+                && concrete.domainOid() == 0
+                && concrete.type().equals(type.unconstrained());
     }
 
     private static TypeKind category(DeclaredType declared) {
@@ -171,7 +176,9 @@ final class OverloadResolver {
     }
 
     private static boolean isPreferred(DeclaredType declared) {
-        return declared instanceof Concrete concrete && concrete.type().kind() == category(declared);
+        return declared instanceof Concrete concrete
+                && concrete.domainOid() == 0
+                && concrete.type().kind() == category(declared);
     }
 
     /** Determines the argument and result types for an overload that accepts the arguments. */
@@ -246,7 +253,7 @@ final class OverloadResolver {
         return targets;
     }
 
-    private SqlType instantiate(DeclaredType declared, Signature signature) {
+    SqlType instantiate(DeclaredType declared, Signature signature) {
         if (!(declared instanceof Pseudo pseudo)) {
             return ((Concrete) declared).type();
         }
@@ -263,6 +270,11 @@ final class OverloadResolver {
                     ErrorCode.DATATYPE_MISMATCH, "could not determine polymorphic type because input has type unknown");
         }
         SqlType element = Coercions.commonType(name, inputs);
+        if (pseudo.isArray()
+                && element.kind() == TypeKind.ARRAY
+                && signature.results().isEmpty()) {
+            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "could not find array type for data type " + element);
+        }
         return pseudo.isArray() ? SqlType.array(element) : element;
     }
 

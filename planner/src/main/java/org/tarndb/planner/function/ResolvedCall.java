@@ -1,6 +1,7 @@
 package org.tarndb.planner.function;
 
 import java.util.List;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -32,6 +33,18 @@ public record ResolvedCall(
     /** The default value of a parameter. */
     public record Default(SqlType type, Object value) {}
 
+    /** Creates the call of a stored function. It has one result column, which may be a row. */
+    public static ResolvedCall of(Routine routine, List<SqlType> argumentTypes) {
+        ColumnDef result = routine.result();
+        String name = result.name().isEmpty() ? routine.definition().name().name() : result.name();
+        return new ResolvedCall(
+                FunctionDefinition.of(routine),
+                argumentTypes,
+                List.of(new Column(name, result.type())),
+                List.of(),
+                List.of());
+    }
+
     /** Returns the type of the result, which is a row type if there are several columns. */
     public SqlType resultType() {
         return columns.size() == 1
@@ -48,6 +61,10 @@ public record ResolvedCall(
 
     /** Returns this call with a single result column of another type. */
     public ResolvedCall withResultType(SqlType type) {
+        Routine routine = definition.routine();
+        if (routine != null) {
+            return of(routine.withResultType(type), argumentTypes);
+        }
         return new ResolvedCall(
                 definition, argumentTypes, List.of(new Column(definition.sqlName(), type)), defaults, positions);
     }

@@ -52,6 +52,11 @@ public interface SessionServices {
         throw noSession();
     }
 
+    /** Throws if the SET clause of a routine could not give a setting a value. */
+    default void checkSetting(String name, String value) {
+        throw noSession();
+    }
+
     default List<String> settingNames() {
         return List.of();
     }

@@ -17,6 +17,7 @@ import org.tarndb.parser.ast.statement.ShowCatalog;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.Routines;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -41,6 +42,9 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
 
     /** Returns the objects whose owner controls a name. An index, a key or a running build belongs to its table. */
     private Stream<SchemaObject> find(ObjectType type, QualifiedName name) {
+        if (type == ObjectType.FUNCTION || type == ObjectType.PROCEDURE || type == ObjectType.ROUTINE) {
+            return Stream.ofNullable(Routines.find(names, type, name));
+        }
         if (type != ObjectType.INDEX && names.find(name) != null) {
             return find(name);
         }

@@ -58,6 +58,7 @@ public final class DefaultSession implements Session {
 
     private final SessionIdentity identity = new SessionIdentity(this);
 
+    private final RoutineCalls routines = new RoutineCalls(this);
     private final SessionMemory memory;
 
     private final List<String> startupWarnings;
@@ -163,6 +164,10 @@ public final class DefaultSession implements Session {
     @Override
     public void logIn(String user) {
         identity.logIn(Identifier.truncate(user));
+    }
+
+    RoutineCalls routines() {
+        return routines;
     }
 
     SessionIdentity identity() {

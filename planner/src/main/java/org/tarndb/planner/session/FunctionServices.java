@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +85,11 @@ final class FunctionServices implements SessionServices {
     @Override
     public @Nullable String setting(String name) {
         return session.setting(name);
+    }
+
+    @Override
+    public void checkSetting(String name, String value) {
+        session.settings().with(Map.of(name, value), () -> value);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.NameResolver;
@@ -25,6 +26,9 @@ final class SessionIdentity {
     private UserDef authenticated = UserDef.BUILT_IN;
     private UserDef sessionUser = UserDef.BUILT_IN;
     private @Nullable UserDef role;
+
+    /** The owner of the innermost running SECURITY DEFINER routine, or null. */
+    private @Nullable UserDef definer;
 
     SessionIdentity(DefaultSession session) {
         this.session = session;
@@ -75,7 +79,31 @@ final class SessionIdentity {
         return user;
     }
 
+    /** Runs an action with the privileges of another user. */
+    <T extends @Nullable Object> T runAs(UserDef user, Supplier<T> action) {
+        UserDef outer = definer;
+        definer = user;
+        try {
+            session.settings().setCurrentUser(user.name());
+            return action.get();
+        } finally {
+            definer = outer;
+            session.settings().setCurrentUser(current().name());
+        }
+    }
+
+    void requireNoDefiner(String setting) {
+        if (definer != null) {
+            throw new TarnException(
+                    ErrorCode.INSUFFICIENT_PRIVILEGE,
+                    "cannot set parameter \"" + setting + "\" within security-definer function");
+        }
+    }
+
     private UserDef current() {
+        if (definer != null) {
+            return definer;
+        }
         UserDef assumed = role == null ? sessionUser : role;
         // An administrator who is demoted or dropped must not keep the privileges of an assumed role.
         return assumed.id() == authenticated.id()

@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -353,6 +354,9 @@ final class SessionSettings {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "SET LOCAL " + name + " is not supported")
                     .withHint("Use SET TRANSACTION.");
         }
+        if (name.equals("role") || name.equals("session_authorization")) {
+            session.identity().requireNoDefiner(name);
+        }
         requireRoom(name, value == null ? 0 : value.length());
         Parameter parameter = require(name);
         String before = parameter.saver.get();
@@ -362,6 +366,39 @@ final class SessionSettings {
         if (name.equals("session_authorization")) {
             remember("role", role, local);
         }
+    }
+
+    /** Runs an action with the SET clauses of a routine. A plain SET of the same parameter outlasts the action. */
+    <T extends @Nullable Object> T with(Map<String, String> values, Supplier<T> action) {
+        List<Runnable> undo = new ArrayList<>(values.size());
+        try {
+            values.forEach((name, value) -> undo.add(0, override(name, value)));
+            return action.get();
+        } finally {
+            undo.forEach(Runnable::run);
+        }
+    }
+
+    private Runnable override(String name, String value) {
+        if (isTransactionMode(name) || name.equals("session_authorization")) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "parameter \"" + name + "\" cannot be set for a routine");
+        }
+        String before = require(name).saver.get();
+        boolean wasHidden = afterCommit.containsKey(name);
+        boolean wasChanged = afterRollback.containsKey(name);
+        setInTransaction(name, value, true);
+        return () -> {
+            if (afterCommit.containsKey(name)) {
+                restore(Map.of(name, before));
+                if (!wasHidden) {
+                    afterCommit.remove(name);
+                }
+                if (!wasChanged) {
+                    afterRollback.remove(name);
+                }
+            }
+        };
     }
 
     /** Records the value to restore when the transaction ends. */

@@ -533,7 +533,7 @@ final class SessionTransaction {
         nextDurability = null;
     }
 
-    private void recordStart() {
+    void recordStart() {
         if (startTime == null) {
             startTime = database.env().clock().now();
         }

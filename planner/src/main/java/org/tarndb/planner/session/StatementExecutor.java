@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.SetTransaction;
+import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
+import org.tarndb.planner.command.CallPlan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
@@ -27,6 +30,8 @@ import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.NestedStatements;
+import org.tarndb.planner.function.Routine;
+import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.prepare.PlannedStatement;
@@ -99,6 +104,11 @@ final class StatementExecutor {
     private long nestedMaxRows;
 
     private boolean autoCommitSuspended;
+
+    /** Whether the outermost statement has started its transaction, so that a procedure may end it. */
+    private boolean ownsTransaction;
+
+    private int subtransactions;
     /** The action that undoes the nested statements of an outermost query or command if it fails. */
     private @Nullable Runnable undoNested;
 
@@ -236,6 +246,7 @@ final class StatementExecutor {
         context.enter(caller, mode == Mode.READ_ONLY);
         if (caller == null) {
             context.setCopyStreams(copyInput, copyOutput, binaryCopy);
+            ownsTransaction = transaction.autoCommit() && transaction.startTime() == null;
         }
         transaction.beforeStatement(context);
         SessionSettings.Snapshot settingsBefore = settings.snapshot();
@@ -475,7 +486,7 @@ final class StatementExecutor {
     }
 
     private Result command(DefaultPreparedSql prepared, StatementContext context) {
-        if (context != outermost) {
+        if (context != outermost && !(prepared.planned().plan() instanceof CallPlan)) {
             transaction.onSideEffect(); // A restart of the caller would not undo a change to the session.
         }
         CommandPlan plan;
@@ -636,7 +647,51 @@ final class StatementExecutor {
 
         @Override
         public Result execute(PreparedSql statement, Parameters values, boolean readOnly, long maxRows) {
-            return call(() -> (DefaultPreparedSql) statement, values, readOnly, maxRows);
+            DefaultPreparedSql prepared = (DefaultPreparedSql) statement;
+            if (!readOnly && prepared.parsed().statement() instanceof SetTransaction) {
+                suspendAutoCommit(caller);
+                return call(() -> prepared, values, Mode.NORMAL, 0); // It must precede the start of the transaction.
+            }
+            return call(() -> prepared, values, readOnly, maxRows);
+        }
+
+        @Override
+        public @Nullable Object call(
+                Routine routine,
+                @Nullable Object[] arguments,
+                @Nullable Consumer<@Nullable Object> rows,
+                RoutineLanguage.@Nullable TriggerData trigger) {
+            return session.routines().call(caller, routine, arguments, rows, trigger);
+        }
+
+        @Override
+        public void endTransaction(boolean commit, boolean chain) {
+            if (!ownsTransaction || subtransactions > 0 || session.routines().isAtomic()) {
+                throw new TarnException(ErrorCode.INVALID_TRANSACTION_TERMINATION, "invalid transaction termination")
+                        .withDetail(
+                                subtransactions > 0
+                                        ? "A block with an exception handler is running."
+                                        : "Only CALL and DO can end a transaction, and only outside a transaction block.");
+            }
+            suspendAutoCommit(caller);
+            IsolationLevel isolation = transaction.isolation();
+            boolean readOnly = transaction.readOnly();
+            int outerCalls = calls;
+            calls = 0;
+            undoNested = null;
+            try {
+                if (commit) {
+                    session.commit(caller.cancellation());
+                } else {
+                    session.rollback();
+                }
+            } finally {
+                calls = outerCalls;
+                transaction.recordStart();
+            }
+            if (chain) {
+                transaction.setNext(isolation, readOnly);
+            }
         }
 
         @Override
@@ -679,12 +734,18 @@ final class StatementExecutor {
         public void atomically(Runnable action, Consumer<TarnException> handler) {
             joinTransaction();
             Runnable undo = undoPoint();
+            TarnException error;
+            subtransactions++;
             try {
                 action.run();
+                return;
             } catch (TarnException e) {
-                undo.run();
-                handler.accept(e);
+                error = e;
+            } finally {
+                subtransactions--;
             }
+            undo.run();
+            handler.accept(error);
         }
 
         private void joinTransaction() {

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.CreateRoutine;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.SessionStatement;
@@ -16,9 +18,12 @@ import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.analyzer.simple.PointQuery;
+import org.tarndb.planner.command.CallPlan;
 import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.copy.CopyPlanner;
+import org.tarndb.planner.command.ddl.CreateRoutinePlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
+import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.show.ShowCatalogPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
@@ -73,6 +78,14 @@ record StatementPlanner(
 
     StatementPlan copy(Copy node) {
         return CopyPlanner.plan(node, queries().context(), this::plan);
+    }
+
+    StatementPlan call(CallProcedure node) {
+        return CallPlan.of(node, queries().context());
+    }
+
+    StatementPlan createRoutine(CreateRoutine node) {
+        return DdlCommand.of(new CreateRoutinePlan(node, queriesAtExecution(), RoutineCalls::language)::create);
     }
 
     StatementPlan show(ShowCatalog node) {

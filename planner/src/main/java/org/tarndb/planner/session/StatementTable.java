@@ -13,11 +13,13 @@ import org.tarndb.parser.ast.statement.AlterDomain;
 import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.AlterPublication;
+import org.tarndb.parser.ast.statement.AlterRoutine;
 import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterUser;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.ChangePrivileges;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
@@ -30,6 +32,7 @@ import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreatePublication;
+import org.tarndb.parser.ast.statement.CreateRoutine;
 import org.tarndb.parser.ast.statement.CreateSchema;
 import org.tarndb.parser.ast.statement.CreateSequence;
 import org.tarndb.parser.ast.statement.CreateTable;
@@ -95,6 +98,7 @@ import org.tarndb.planner.command.ddl.GrantExecutor;
 import org.tarndb.planner.command.ddl.ObjectCommands;
 import org.tarndb.planner.command.ddl.OwnerCommands;
 import org.tarndb.planner.command.ddl.ReindexPlan;
+import org.tarndb.planner.command.ddl.RoutineHandler;
 import org.tarndb.planner.command.ddl.SequenceCommands;
 import org.tarndb.planner.command.ddl.TableCommands;
 import org.tarndb.planner.command.ddl.TypeHandler;
@@ -151,6 +155,7 @@ final class StatementTable {
         transactions();
         sessions();
         schemaObjects();
+        routines();
         indexes();
         users();
         administration();
@@ -262,6 +267,16 @@ final class StatementTable {
                 (rules, node) -> rules.requireOwner(node.type(), node.name()),
                 ddl(ObjectCommands::comment));
         define(Drop.class, node -> "DROP " + node.type(), StatementRules::drop, plan(DdlPlanner::drop));
+    }
+
+    private static void routines() {
+        define(CreateRoutine.class, node -> "CREATE " + node.type(), CHECKED_WHEN_RUN, StatementPlanner::createRoutine);
+        define(
+                AlterRoutine.class,
+                node -> "ALTER " + node.type(),
+                (rules, node) -> rules.requireOwner(node.type(), node.name()),
+                ddl(RoutineHandler::alter));
+        define(CallProcedure.class, "CALL", CHECKED_BY_PLAN, StatementPlanner::call);
     }
 
     private static void indexes() {

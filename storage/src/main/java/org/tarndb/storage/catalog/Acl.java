@@ -40,6 +40,9 @@ public record Acl(
             entries.add(new Entry(UserDef.PUBLIC_ID, owner, Privilege.TEMPORARY, false));
             entries.add(new Entry(UserDef.PUBLIC_ID, owner, Privilege.CONNECT, false));
         }
+        if (kind.isRoutine()) {
+            entries.add(new Entry(UserDef.PUBLIC_ID, owner, Privilege.EXECUTE, false));
+        }
         for (Privilege privilege : kind.privileges()) {
             entries.add(new Entry(owner, owner, privilege, false));
         }

@@ -152,6 +152,16 @@ public final class Catalog {
         return graph.names().get(new Outline.Name(namespace, name));
     }
 
+    /** Returns the functions and procedures with a name, in creation order. */
+    public List<RoutineDef> routines(ObjectName name) {
+        List<ObjectAddress> found = find(Namespace.ROUTINE, name);
+        return found.isEmpty()
+                ? List.of()
+                : found.stream()
+                        .map(address -> (RoutineDef) containerOf(address))
+                        .toList();
+    }
+
     /** Returns the objects of all schemas that have a name or a part with that name, in creation order. */
     public List<SchemaObject> objectsWithName(String name) {
         SortedMap<Long, SchemaObject> found = new TreeMap<>();

@@ -122,6 +122,7 @@ public final class DropSet {
         String name = catalog.nameOf(address);
         return switch (address.kind()) {
             case SCHEMA, DATABASE -> address.describe(catalog);
+            case FUNCTION, PROCEDURE -> catalog.containerOf(address).describe();
             case COLUMN ->
                 "column " + name + " of "
                         + (catalog.containerOf(address) instanceof CompositeTypeDef ? "composite " : "")

@@ -7,6 +7,8 @@ package org.tarndb.storage.catalog;
 public enum Namespace {
     /** Tables, views, sequences, indexes and types. A name is unique in its schema. */
     RELATION,
+    /** Functions and procedures. A name and its input types are unique in their schema. */
+    ROUTINE,
     /** Constraints. A name is unique in the object that contains it. */
     CONSTRAINT
 }

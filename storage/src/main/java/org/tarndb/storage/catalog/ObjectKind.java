@@ -18,6 +18,8 @@ public enum ObjectKind {
     VIEW('v', Privilege.ON_ROWS),
     SEQUENCE('S', List.of(SELECT, UPDATE, USAGE)),
     TYPE(Level.SCHEMA, List.of()),
+    FUNCTION(Level.SCHEMA, List.of(Privilege.EXECUTE)),
+    PROCEDURE(Level.SCHEMA, List.of(Privilege.EXECUTE)),
     INDEX(Level.PART, List.of()),
     COLUMN(Level.PART, List.of()),
     CONSTRAINT(Level.PART, List.of()),
@@ -59,6 +61,10 @@ public enum ObjectKind {
     /** Returns whether such an object is a {@link SchemaObject} that {@code pg_class} lists. */
     public boolean isRelation() {
         return relkind != 0;
+    }
+
+    public boolean isRoutine() {
+        return this == FUNCTION || this == PROCEDURE;
     }
 
     /** Returns {@code pg_class.relkind} of a relation. */

@@ -8,7 +8,8 @@ import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.SqlType;
 
 /** An object that has an ID and belongs to a schema, such as a table or a type. Implementations are immutable. */
-public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, TypeDef, DomainDef, CompositeTypeDef {
+public sealed interface SchemaObject
+        permits TableDef, ViewDef, SequenceDef, TypeDef, RoutineDef, DomainDef, CompositeTypeDef {
     /** Returns the object ID, which survives renames and is never reused. */
     long id();
 

@@ -184,6 +184,12 @@ public enum ErrorCode {
     MISSING_RETURN(1707, "2F005", false),
     ASSIGNMENT_TO_CONSTANT(1708, "22005", false),
 
+    // Functions and procedures
+    DUPLICATE_FUNCTION(1750, "42723", false),
+    INVALID_FUNCTION_DEFINITION(1751, "42P13", false),
+    TOO_MANY_ARGUMENTS(1752, "54023", false),
+    INVALID_TRANSACTION_TERMINATION(1753, "2D000", false),
+
     // Table snapshots
     /** A concurrent writer published first on every attempt. */
     PUBLICATION_CONFLICT(1601, "40001", true),

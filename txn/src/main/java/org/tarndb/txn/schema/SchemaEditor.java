@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -195,6 +196,28 @@ public final class SchemaEditor {
         return !statement.catalog(candidate -> !candidate.isNameInUse(name)).isNameInUse(name);
     }
 
+    /** Locks the name of a routine, and returns the overload with the same input types, or null if there is none. */
+    public @Nullable RoutineDef lockSignature(RoutineDef routine) {
+        tryReserveName(routine.name());
+        return overloadIn(statement.catalog(candidate -> overloadIn(candidate, routine) == null), routine);
+    }
+
+    private static @Nullable RoutineDef overloadIn(Catalog catalog, RoutineDef routine) {
+        return catalog.routines(routine.name()).stream()
+                .filter(other -> other.inputOids().equals(routine.inputOids()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void reserveName(SchemaObject object) {
+        if (!(object instanceof RoutineDef routine)) {
+            reserveName(object.name());
+        } else if (lockSignature(routine) != null) {
+            throw new TarnException(
+                    ErrorCode.DUPLICATE_FUNCTION, routine.describe() + " already exists with same argument types");
+        }
+    }
+
     /** Returns the newest catalog with the transaction's changes. Only the locked objects in it are stable. */
     public Catalog latestCatalog() {
         return statement.catalog();
@@ -212,7 +235,7 @@ public final class SchemaEditor {
      */
     public <T extends SchemaObject> T createObject(LongFunction<T> definition) {
         T object = definition.apply(nextId());
-        reserveName(object.name());
+        reserveName(object);
         putObject(object);
         return object;
     }
@@ -222,7 +245,7 @@ public final class SchemaEditor {
         SchemaObject before = statement.catalog().object(object.id());
         if (before != null && !before.name().equals(object.name())) {
             statement.lock(CatalogLocks.ofName(before.name()), LockMode.EXCLUSIVE);
-            reserveName(object.name());
+            reserveName(object);
         }
         putObject(object);
     }

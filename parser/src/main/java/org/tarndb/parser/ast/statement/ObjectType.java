@@ -9,6 +9,9 @@ public enum ObjectType {
     SEQUENCE,
     TYPE,
     DOMAIN,
+    FUNCTION,
+    PROCEDURE,
+    ROUTINE,
     INDEX,
     COLUMN,
     CONSTRAINT

@@ -136,13 +136,13 @@ public final class DmlPlanner {
     /** Creates one action per row. Returns a source only for a single row that calls a set-returning function. */
     private @Nullable Plan insertValues(Insert node, List<RowConstructor> rows, ModifyScope scope) {
         List<Expression> first = rows.get(0).values();
+        ExpressionBinder binder = planner.binder(new RowScope(), "VALUES");
         if (rows.size() == 1
                 && first.stream()
                         .anyMatch(value ->
-                                value instanceof FunctionCall call && CallKind.of(call) == CallKind.SET_RETURNING)) {
+                                value instanceof FunctionCall call && binder.kindOf(call) == CallKind.SET_RETURNING)) {
             return insertQuery(node, Select.of(first, List.of(), null, node.position()), scope);
         }
-        ExpressionBinder binder = planner.binder(new RowScope(), "VALUES");
         actions = new ArrayList<>();
         List<Integer> listed = rows.size() == 1 || node.columns().isEmpty()
                 ? List.of()

@@ -66,7 +66,8 @@ record BoundCall(
     }
 
     boolean isVolatile() {
-        return inputs().stream().anyMatch(Exprs::isVolatile);
+        return inputs().stream().anyMatch(Exprs::isVolatile)
+                || (function != null && function.definition().volatility() == Function.Volatility.VOLATILE);
     }
 
     BoundCall repeat() {

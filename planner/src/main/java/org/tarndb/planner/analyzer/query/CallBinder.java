@@ -6,10 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.NamedArgument;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.RoutineBinder;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.function.FunctionDefinition;
@@ -30,7 +32,15 @@ final class CallBinder {
 
     BoundCall bind(FunctionCall node, CallKind kind) {
         ExpressionBinder binder = argumentScope(kind).binder();
-        List<Expr> arguments = binder.bindOperands(node.arguments());
+        RoutineBinder stored = node.withinGroup().isEmpty() ? RoutineBinder.of(context, node) : null;
+        List<Expr> arguments = binder.bindOperands(stored == null ? node.arguments() : RoutineBinder.values(node));
+        RoutineBinder.Bound routine = stored == null ? null : stored.bind(arguments, false);
+        if (routine != null) {
+            checkClauses(node, routine.call().definition().kind());
+            context.recordCall(routine.routine());
+            return new BoundCall(kind, routine.call(), routine.arguments(), false, List.of(), null, null, false, 0);
+        }
+        node.arguments().stream().filter(NamedArgument.class::isInstance).forEach(binder::bindOperand); // Rejects them.
         if (kind == CallKind.GROUPING) {
             BindContext.checkLimit(arguments.size(), Integer.SIZE - 1, "arguments of GROUPING");
             return new BoundCall(kind, null, arguments, false, List.of(), null, null, false, 0);
@@ -42,7 +52,7 @@ final class CallBinder {
         // A hypothetical-set aggregate, such as rank(5) WITHIN GROUP (...), shares its name with a window function.
         boolean hypothetical = directArgumentCount > 0
                 && !node.withinGroup().isEmpty()
-                && BuiltinFunctions.REGISTRY.hasKind(node.name().toString(), FunctionDefinition.Kind.WINDOW);
+                && BuiltinFunctions.REGISTRY.hasKind(context.functionName(node), FunctionDefinition.Kind.WINDOW);
         List<Expr> typed = hypothetical
                 ? unifyHypothetical(arguments, node)
                 : context.coercer().coerce(arguments, function.argumentTypes());

@@ -14,6 +14,7 @@ import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.SnapshotRelation;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.SnapshotArguments;
@@ -27,6 +28,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.Routine;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -45,7 +47,11 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         if (SnapshotArguments.isSnapshot(node)) {
             return snapshot();
         }
-        return CallKind.of(call(node.arguments())) == CallKind.SET_RETURNING ? setReturning() : scalar();
+        FunctionCall call = call(node.arguments());
+        ExpressionBinder binder = environment.binder(new RowScope(), CLAUSE);
+        return binder.kindOf(call) == CallKind.SET_RETURNING || binder.callsStoredFunction(call)
+                ? setReturning()
+                : scalar();
     }
 
     private FunctionCall call(List<Expression> arguments) {
@@ -107,9 +113,10 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     }
 
     private AnalyzedQuery setReturning() {
-        String name = node.name().toString();
+        String name = node.name().last().text();
         // unnest(a, b) expands several arrays side by side.
-        boolean zipped = name.equals("unnest") && node.arguments().size() > 1;
+        boolean zipped = environment.context().functionName(call(List.of())).equals("unnest")
+                && node.arguments().size() > 1;
         List<FunctionCall> nodes = zipped
                 ? node.arguments().stream().map(array -> call(List.of(array))).toList()
                 : List.of(call(node.arguments()));
@@ -120,13 +127,20 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
             BoundCall bound = binder.bind(call, CallKind.SET_RETURNING);
             requireDefined(bound.type());
             calls.add(new FunctionScan.SetCall(bound.overload(), bound.arguments()));
+            Routine routine = bound.overload().definition().routine();
             for (ResolvedCall.Column column : bound.overload().columns()) {
-                columns.add(ResultColumn.of(
-                                !zipped && column.name().equals(name) ? alias() : column.name(), column.type())
-                        .withDomain(environment
-                                .context()
-                                .domains()
-                                .ofCall(name, call.arguments(), column.type().kind())));
+                columns.add(
+                        ResultColumn.of(!zipped && column.name().equals(name) ? alias() : column.name(), column.type())
+                                .withDomain(
+                                        routine != null
+                                                ? routine.result().domain()
+                                                : environment
+                                                        .context()
+                                                        .domains()
+                                                        .ofCall(
+                                                                name,
+                                                                call.arguments(),
+                                                                column.type().kind())));
             }
         }
         if (node.withOrdinality()) {
@@ -158,7 +172,10 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
             throw invalidDefinitions("cannot be used with WITH ORDINALITY");
         }
         SqlType result = bound.overload().columns().get(0).type();
-        if (result.kind() != TypeKind.ROW || !result.isPseudoType()) {
+        Routine routine = bound.overload().definition().routine();
+        if (result.kind() != TypeKind.ROW
+                || !result.isPseudoType()
+                || (routine != null && !routine.returnsUndefinedRecord())) {
             throw invalidDefinitions("is only allowed for functions returning \"record\"");
         }
         List<SqlType.Field> fields = new ArrayList<>();
@@ -196,6 +213,11 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         return OperatorRel.leaf(
                 cluster,
                 FunctionScan.of(calls, ordinality),
-                calls.stream().flatMap(call -> call.arguments().stream()).toList());
+                // A stored function is listed itself, so that the optimizer sees its volatility.
+                calls.stream()
+                        .flatMap(call -> call.function().definition().routine() == null
+                                ? call.arguments().stream()
+                                : Stream.<Expr>of(Call.of(call.function(), call.arguments())))
+                        .toList());
     }
 }

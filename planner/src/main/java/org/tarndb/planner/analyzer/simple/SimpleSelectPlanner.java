@@ -155,7 +155,7 @@ public final class SimpleSelectPlanner {
                 || !(select.items().get(0) instanceof SelectItem.SelectExpression item)
                 || !(item.expression() instanceof FunctionCall call)
                 || !call.star()
-                || !call.name().toString().equals("count")
+                || !context.functionName(call).equals("count")
                 || call.filter() != null
                 || call.over() != null
                 || !call.withinGroup().isEmpty()) {

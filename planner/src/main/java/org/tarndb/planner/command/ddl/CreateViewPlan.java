@@ -125,7 +125,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
         }
     }
 
-    private static Set<ObjectAddress> dependencies(References references, Catalog catalog) {
+    static Set<ObjectAddress> dependencies(References references, Catalog catalog) {
         Set<ObjectAddress> addresses = new LinkedHashSet<>();
         references.relations().forEach((name, columns) -> {
             SchemaObject relation = catalog.object(name);
@@ -157,7 +157,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
     }
 
     /** A rewriter that qualifies table names and expands each {@code *}. */
-    private static final class QueryRewriter extends ObjectReferences {
+    static class QueryRewriter extends ObjectReferences {
         private final References references;
 
         QueryRewriter(DdlContext ddl, BindContext bound) {

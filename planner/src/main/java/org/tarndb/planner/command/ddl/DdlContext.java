@@ -112,7 +112,7 @@ public record DdlContext(SessionControl session, StatementScope scope) {
 
     @Nullable
     SchemaObject lock(QualifiedName name, ObjectType type, boolean ifExists, LockMode mode) {
-        if (ifExists && names().find(name) == null) {
+        if (ifExists && !ObjectHandler.of(type).exists(names(), name)) {
             skipMissing(type, name.toString());
             return null;
         }
@@ -219,7 +219,7 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         return column;
     }
 
-    private void lockUsed(SchemaObject used, ObjectName user) {
+    void lockUsed(SchemaObject used, ObjectName user) {
         if (used.name().isTemporary() && !user.isTemporary()) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "a permanent object cannot use temporary " + used.describe());

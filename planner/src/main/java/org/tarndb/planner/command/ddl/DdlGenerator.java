@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -24,6 +25,7 @@ import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
@@ -195,6 +197,11 @@ public final class DdlGenerator {
         String name = requireNonNull(catalog.nameOf(address));
         return switch (address.kind()) {
             case SCHEMA, DATABASE, PUBLISHED_TABLE -> quote(name);
+            case FUNCTION, PROCEDURE ->
+                name(catalog.containerOf(address)) + "("
+                        + PgRoutines.arguments(
+                                (RoutineDef) catalog.containerOf(address), false, RoutineHandler::typeName)
+                        + ")";
             case COLUMN, DEFAULT -> name(catalog.containerOf(address)) + "." + quote(name);
             case CONSTRAINT ->
                 quote(name)

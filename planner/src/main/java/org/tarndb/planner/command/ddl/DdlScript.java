@@ -104,6 +104,9 @@ public final class DdlScript {
                 catalog,
                 catalog.objects().stream().filter(object -> !object.name().isTemporary()),
                 sequences);
+        if (script.objects.stream().anyMatch(object -> object.kind().isRoutine())) {
+            script.statements.add("SET check_function_bodies = off"); // A quoted body may use any later object.
+        }
         for (String schema : catalog.schemas()) {
             if (!schema.equals(Catalog.DEFAULT_SCHEMA) && !SearchPath.isTemporary(schema)) {
                 script.statements.add("CREATE SCHEMA " + quote(schema));
@@ -139,8 +142,9 @@ public final class DdlScript {
     boolean mayCloseCycle(SchemaObject object, StoredSql sql) {
         Set<Long> visited = new HashSet<>();
         return sql.uses().stream()
-                .anyMatch(
-                        used -> object.kind().isRelation() ? used.kind().isRelation() : reaches(used, object, visited));
+                .anyMatch(used -> object.kind().isRelation() && !used.kind().isRoutine()
+                        ? used.kind().isRelation()
+                        : reaches(used, object, visited));
     }
 
     private boolean reaches(ObjectAddress from, SchemaObject target, Set<Long> visited) {

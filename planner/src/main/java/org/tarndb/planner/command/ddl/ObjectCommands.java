@@ -135,7 +135,9 @@ public final class ObjectCommands {
                 } else if (object != null) {
                     ObjectName name =
                             new ObjectName(object.name().schema(), node.target().text());
-                    ddl.schema().reserveName(name);
+                    if (object.namespace() == Namespace.RELATION) {
+                        ddl.schema().reserveName(name);
+                    }
                     ddl.renames().rename(object, name);
                 }
             }

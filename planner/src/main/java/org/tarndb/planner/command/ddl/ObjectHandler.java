@@ -48,8 +48,14 @@ abstract class ObjectHandler<T extends SchemaObject> {
             case SEQUENCE -> new SequenceHandler();
             case TYPE -> new TypeHandler();
             case DOMAIN -> new DomainHandler();
+            case FUNCTION, PROCEDURE, ROUTINE -> new RoutineHandler(type);
             case DATABASE, SCHEMA, INDEX, COLUMN, CONSTRAINT -> null;
         };
+    }
+
+    /** Returns whether a name denotes any object in the handler's namespace. */
+    boolean exists(NameResolver names, QualifiedName name) {
+        return names.find(name) != null;
     }
 
     /** Looks up the object that a statement names. Throws UNDEFINED_TABLE, UNDEFINED_OBJECT or WRONG_OBJECT_TYPE. */

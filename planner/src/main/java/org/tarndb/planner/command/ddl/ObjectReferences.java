@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Cast;
@@ -22,6 +23,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -55,6 +57,14 @@ class ObjectReferences implements SqlRewriter {
             @Override
             ObjectName nameOf(SchemaObject object) {
                 return object.id() == renamed.id() ? newName : object.name();
+            }
+
+            @Override
+            public QualifiedName function(QualifiedName name) {
+                return renamed.kind().isRoutine()
+                                && name.texts().equals(qualified(renamed.name()).texts())
+                        ? qualified(newName)
+                        : name;
             }
         };
     }
@@ -104,6 +114,21 @@ class ObjectReferences implements SqlRewriter {
         }
         Stream.ofNullable(coercer.typeOf(text)).map(TypeDef::addressesOf).forEach(uses::addAll);
         return coercer.fixedText(text);
+    }
+
+    /** Qualifies the name of a stored function, and removes the schema of a built-in one. */
+    @Override
+    public QualifiedName function(QualifiedName name) {
+        RoutineDef routine = coercer == null ? null : coercer.routineOf(name);
+        if (routine != null) {
+            uses.add(ObjectAddress.of(routine));
+            return qualified(routine.name());
+        }
+        String last = name.last().text();
+        return name.texts().equals(List.of(Catalog.PG_CATALOG, last))
+                ? QualifiedName.of(
+                        new Identifier(last, name.last().quoted() || Identifiers.isKeyword(last), name.position()))
+                : name;
     }
 
     @Override
@@ -162,7 +187,8 @@ class ObjectReferences implements SqlRewriter {
     }
 
     private FunctionCall call(FunctionCall call) {
-        if (!SEQUENCE_FUNCTIONS.contains(call.name().toString())
+        if (!SEQUENCE_FUNCTIONS.contains(call.name().toString().replace(Catalog.PG_CATALOG + ".", ""))
+                || (coercer != null && coercer.routineOf(call.name()) != null)
                 || call.arguments().isEmpty()
                 || !(withoutCast(call.arguments().get(0)) instanceof Literal.StringLiteral literal)) {
             return call;

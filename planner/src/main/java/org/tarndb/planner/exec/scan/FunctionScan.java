@@ -11,13 +11,17 @@ import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.RowSpool;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.Routine;
+import org.tarndb.planner.function.ScalarFunction;
 import org.tarndb.planner.function.SetReturningFunction;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
@@ -74,6 +78,11 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
                                 ? number.doubleValue()
                                 : Double.NaN)
                 .toArray();
+        Routine routine = functions.get(0).definition().routine();
+        if (routine != null) {
+            return Math.max(
+                    1, Double.parseDouble(routine.definition().attributes().rows()));
+        }
         boolean series = functions.get(0).definition().sqlName().equals("generate_series");
         double rows = series ? (constants[1] - constants[0]) / constants[2] + 1 : Double.NaN;
         return Double.isFinite(rows) ? Math.max(1, rows) : DEFAULT_ROWS;
@@ -94,13 +103,55 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
                 .map(expression -> expression.source().type())
                 .toList();
         Arguments values = new Arguments(types, function.resultType(), context);
+        FunctionDefinition definition = function.definition();
+        boolean skipped = false;
         for (int i = 0; i < values.count(); i++) {
             values.set(i, expressions.get(i).value(context));
-            if (values.isNull(i) && function.definition().nullPolicy().isStrict()) {
-                return Collections.emptyIterator();
+            skipped |= values.isNull(i) && definition.nullPolicy().isStrict();
+        }
+        if (definition.kind() == FunctionDefinition.Kind.SCALAR) {
+            Object value = skipped
+                    ? null
+                    : definition.implementation(ScalarFunction.class).apply(values);
+            return Collections.singletonList(new @Nullable Object[] {value}).iterator();
+        }
+        if (skipped) {
+            return Collections.emptyIterator();
+        }
+        Routine routine = definition.routine();
+        return routine == null
+                ? definition.implementation(SetReturningFunction.class).apply(values)
+                : new StoredRows(routine, values, context);
+    }
+
+    /** The result of a stored function, which runs to completion before its first row is read. */
+    private static final class StoredRows implements Iterator<@Nullable Object[]> {
+
+        private final RowSpool spool;
+        private long row;
+
+        StoredRows(Routine routine, Arguments arguments, ExecutionContext context) {
+            RowSpool rows = new RowSpool(List.of(routine.result().type()), context.memory());
+            this.spool = rows;
+            try {
+                context.statements()
+                        .call(routine, arguments.toArray(), value -> rows.add(new @Nullable Object[] {value}), null);
+            } catch (RuntimeException e) {
+                rows.close();
+                throw e;
             }
         }
-        return function.definition().implementation(SetReturningFunction.class).apply(values);
+
+        @Override
+        public boolean hasNext() {
+            return row < spool.size();
+        }
+
+        @Override
+        public @Nullable Object[] next() {
+            RowSpool.Page page = spool.page(row);
+            return new @Nullable Object[] {page.rows().column(0).get(page.position(row++))};
+        }
     }
 
     private static final class FunctionScanOperator implements Operator {
@@ -158,6 +209,11 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
 
         @Override
         public void close() {
+            for (Iterator<?> result : results) {
+                if (result instanceof StoredRows stored) {
+                    stored.spool.close();
+                }
+            }
             results.clear();
         }
     }

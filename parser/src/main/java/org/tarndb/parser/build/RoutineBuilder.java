@@ -1,0 +1,247 @@
+package org.tarndb.parser.build;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.statement.AlterOwner;
+import org.tarndb.parser.ast.statement.AlterRoutine;
+import org.tarndb.parser.ast.statement.CallProcedure;
+import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.CreateRoutine;
+import org.tarndb.parser.ast.statement.Drop;
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.Rename;
+import org.tarndb.parser.ast.statement.RoutineOption;
+import org.tarndb.parser.ast.statement.RoutineOption.Kind;
+import org.tarndb.parser.ast.statement.RoutineParameter;
+import org.tarndb.parser.ast.statement.RoutineParameter.Mode;
+import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.parser.grammar.TarnParser;
+import org.tarndb.parser.grammar.TarnParserBaseVisitor;
+
+/** Builder for the statements on functions and procedures. */
+final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
+
+    private final AstBuilder builders;
+    private final SourceText source;
+
+    RoutineBuilder(AstBuilder builders) {
+        this.builders = builders;
+        this.source = builders.source;
+    }
+
+    @Override
+    public Statement visitCreateRoutine(TarnParser.CreateRoutineContext context) {
+        List<RoutineParameter> parameters = parameters(context.routineParameters());
+        TarnParser.RoutineResultContext result = context.routineResult();
+        if (result != null && context.PROCEDURE() != null) {
+            throw source.error(result, "a procedure cannot have a RETURNS clause", "Use OUT parameters.");
+        }
+        boolean table = result != null && result.TABLE() != null;
+        for (int i = 0; result != null && i < result.parameterName().size(); i++) {
+            parameters.add(parameter(Mode.TABLE, result.parameterName(i), result.parameterType(i), null));
+        }
+        CreateRoutine.Body body = context.routineBody() == null ? null : body(context.routineBody());
+        builders.parameters.reset();
+        return new CreateRoutine(
+                context.PROCEDURE() == null ? ObjectType.FUNCTION : ObjectType.PROCEDURE,
+                builders.names.qualified(context.qualifiedName()),
+                context.REPLACE() != null,
+                List.copyOf(parameters),
+                result == null || table ? null : parameter(Mode.OUT, null, result.parameterType(0), null),
+                table || (result != null && result.SETOF() != null),
+                options(context.routineOption()),
+                body,
+                source.position(context));
+    }
+
+    private CreateRoutine.Body body(TarnParser.RoutineBodyContext context) {
+        List<Statement> statements = new ArrayList<>();
+        for (TarnParser.AtomicStatementContext statement : context.atomicStatement()) {
+            statements.add(
+                    statement.RETURN() == null
+                            ? builders.statements.visitDataStatement(statement.dataStatement())
+                            : select(statement.expression()));
+        }
+        boolean atomic = context.RETURN() == null;
+        return new CreateRoutine.Body(
+                atomic,
+                atomic ? List.copyOf(statements) : List.of(select(context.expression())),
+                source.position(context));
+    }
+
+    private Statement select(TarnParser.ExpressionContext value) {
+        return Select.of(List.of(builders.expressions.expression(value)), List.of(), null, source.position(value));
+    }
+
+    private List<RoutineParameter> parameters(TarnParser.RoutineParametersContext context) {
+        List<RoutineParameter> parameters = new ArrayList<>();
+        for (TarnParser.RoutineParameterContext parameter : context.routineParameter()) {
+            parameters.add(parameter(
+                    parameter.parameterMode() == null
+                            ? Mode.IN
+                            : Mode.valueOf(parameter.parameterMode().getText().toUpperCase(Locale.ROOT)),
+                    parameter.parameterName(),
+                    parameter.parameterType(),
+                    builders.expressions.optional(parameter.expression())));
+        }
+        return parameters;
+    }
+
+    private RoutineParameter parameter(
+            Mode mode,
+            TarnParser.@Nullable ParameterNameContext name,
+            TarnParser.ParameterTypeContext type,
+            @Nullable Expression defaultValue) {
+        boolean ofColumn = type.PERCENT() != null;
+        return new RoutineParameter(
+                mode,
+                name == null ? null : builders.names.identifier(name.getStart()),
+                ofColumn
+                        ? new TypeName(
+                                builders.names.qualified(type.qualifiedName()),
+                                List.of(),
+                                null,
+                                false,
+                                source.position(type))
+                        : builders.types.type(type.typeName()),
+                ofColumn,
+                defaultValue,
+                source.position(name == null ? type : name));
+    }
+
+    private List<RoutineOption> options(List<TarnParser.RoutineOptionContext> contexts) {
+        Set<Kind> seen = EnumSet.noneOf(Kind.class);
+        List<RoutineOption> options = new ArrayList<>();
+        for (TarnParser.RoutineOptionContext context : contexts) {
+            RoutineOption option = option(context);
+            if (option.kind() != Kind.SET && !seen.add(option.kind())) {
+                throw source.error(context, "conflicting or redundant options", null);
+            }
+            options.add(option);
+        }
+        return List.copyOf(options);
+    }
+
+    private RoutineOption option(TarnParser.RoutineOptionContext context) {
+        String lastWord = context.getStop().getText().toLowerCase(Locale.ROOT);
+        return switch (context.getStart().getType()) {
+            case TarnParser.AS -> {
+                if (context.COMMA() != null) {
+                    throw source.unsupported(context, "a function in a shared library");
+                }
+                yield option(Kind.AS, LiteralBuilder.unquote(context.STRING(0)), context);
+            }
+            case TarnParser.LANGUAGE ->
+                option(
+                        Kind.LANGUAGE,
+                        context.identifier() == null
+                                ? LiteralBuilder.unquote(context.STRING(0))
+                                : builders.names
+                                        .identifier(context.identifier())
+                                        .text(),
+                        context);
+            case TarnParser.IMMUTABLE, TarnParser.STABLE, TarnParser.VOLATILE ->
+                option(Kind.VOLATILITY, lastWord, context);
+            case TarnParser.STRICT, TarnParser.CALLED, TarnParser.RETURNS ->
+                option(Kind.STRICT, context.CALLED() == null, context);
+            case TarnParser.EXTERNAL, TarnParser.SECURITY ->
+                option(Kind.SECURITY_DEFINER, context.DEFINER() != null, context);
+            case TarnParser.NOT, TarnParser.LEAKPROOF -> option(Kind.LEAKPROOF, context.NOT() == null, context);
+            case TarnParser.PARALLEL -> {
+                if (!lastWord.matches("safe|restricted|unsafe")) {
+                    throw source.error(context, "PARALLEL must be SAFE, RESTRICTED, or UNSAFE", null);
+                }
+                yield option(Kind.PARALLEL, lastWord, context);
+            }
+            case TarnParser.COST, TarnParser.ROWS ->
+                option(
+                        context.COST() == null ? Kind.ROWS : Kind.COST,
+                        (context.MINUS() == null ? "" : "-") + lastWord,
+                        context);
+            default -> setting(context);
+        };
+    }
+
+    private RoutineOption option(Kind kind, Object value, ParserRuleContext context) {
+        return new RoutineOption(kind, value.toString(), null, source.position(context));
+    }
+
+    private RoutineOption setting(TarnParser.RoutineOptionContext context) {
+        SetVariable setting =
+                context.CURRENT() == null ? (SetVariable) context.getChild(0).accept(builders.statements) : null;
+        QualifiedName name = setting == null ? builders.names.qualified(context.qualifiedName()) : setting.name();
+        return new RoutineOption(Kind.SET, name.toString().toLowerCase(Locale.ROOT), setting, source.position(context));
+    }
+
+    @Override
+    public Statement visitAlterRoutine(TarnParser.AlterRoutineContext context) {
+        ObjectType type = DdlBuilder.objectType(context.routineKind());
+        QualifiedName name = name(context.routineName());
+        Position position = source.position(context);
+        if (!context.routineOption().isEmpty()) {
+            List<RoutineOption> options = options(context.routineOption());
+            if (options.stream().anyMatch(option -> option.kind() == Kind.AS || option.kind() == Kind.LANGUAGE)) {
+                throw source.error(context, "cannot alter the body or the language", "Use CREATE OR REPLACE.");
+            }
+            return new AlterRoutine(type, name, options, position);
+        }
+        Identifier target = builders.names.identifier(context.getStop());
+        return context.OWNER() == null
+                ? new Rename(type, name, false, context.SET() != null, target, position)
+                : new AlterOwner(type, name, false, target, position);
+    }
+
+    @Override
+    public Statement visitDropRoutine(TarnParser.DropRoutineContext context) {
+        return new Drop(
+                DdlBuilder.objectType(context.routineKind()),
+                names(context.routineName()),
+                context.ifExists() != null,
+                StatementBuilder.behavior(context.dropBehavior()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitCommentOnRoutine(TarnParser.CommentOnRoutineContext context) {
+        return new Comment(
+                DdlBuilder.objectType(context.routineKind()),
+                name(context.routineName()),
+                null,
+                context.STRING() == null ? null : LiteralBuilder.unquote(context.STRING()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitCallProcedure(TarnParser.CallProcedureContext context) {
+        return new CallProcedure(
+                (FunctionCall) builders.calls.function(context.functionCall()), source.position(context));
+    }
+
+    List<QualifiedName> names(List<TarnParser.RoutineNameContext> contexts) {
+        return contexts.stream().map(this::name).toList();
+    }
+
+    private QualifiedName name(TarnParser.RoutineNameContext context) {
+        QualifiedName name = builders.names.qualified(context.qualifiedName());
+        TarnParser.RoutineParametersContext list = context.routineParameters();
+        return list == null
+                ? name
+                : new QualifiedName(
+                        name.parts(),
+                        new RoutineParameter.Signature(List.copyOf(parameters(list)), source.position(list)),
+                        name.position());
+    }
+}

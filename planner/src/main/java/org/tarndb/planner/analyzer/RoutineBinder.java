@@ -1,0 +1,424 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.NamedArgument;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Case;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.FunctionDefinition;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.Routine;
+import org.tarndb.planner.function.RoutineMatch;
+import org.tarndb.planner.function.Variables;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/** The binder for one call whose name may denote a stored function or procedure. */
+public final class RoutineBinder {
+
+    /** The names that are syntax in PostgreSQL, so that a stored function cannot hide them. */
+    private static final Set<String> CONSTRUCTS = Set.of("coalesce", "greatest", "least", "nullif", "grouping");
+
+    private static final int MAX_INLINED_NODES = 1000;
+
+    /**
+     * A resolved call.
+     *
+     * @param arguments the value of each input parameter
+     * @param positions the position of the parameter that each argument in the syntax tree belongs to
+     */
+    public record Bound(Routine routine, List<Expr> arguments, List<Integer> positions) {
+
+        public ResolvedCall call() {
+            return ResolvedCall.of(routine, Exprs.types(arguments));
+        }
+    }
+
+    private final BindContext context;
+    private final FunctionCall node;
+    private final List<@Nullable List<RoutineDef>> path;
+
+    private RoutineBinder(BindContext context, FunctionCall node, List<@Nullable List<RoutineDef>> path) {
+        this.context = context;
+        this.node = node;
+        this.path = path;
+    }
+
+    /** Returns the binder for a call, or null if no stored routine has its name. */
+    public static @Nullable RoutineBinder of(BindContext context, FunctionCall node) {
+        QualifiedName name = node.name();
+        String last = name.last().text();
+        if (name.isSimple() && (context.isStoredSql() || (!name.last().quoted() && CONSTRUCTS.contains(last)))) {
+            return null;
+        }
+        NameResolver names = context.names();
+        List<@Nullable List<RoutineDef>> path = new ArrayList<>();
+        boolean found = false;
+        // Stored SQL is fully qualified, and may name the temporary schema of any session.
+        for (String schema : context.isStoredSql()
+                ? List.of(name.texts().get(name.parts().size() - 2))
+                : Routines.schemasFor(name, names)) {
+            List<RoutineDef> routines = names.catalog().routines(new ObjectName(schema, last)).stream()
+                    .filter(context::mayCall)
+                    .toList();
+            if (!routines.isEmpty() && !names.path().hasUsage(schema, names.catalog())) {
+                throw errorAt(name, ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for schema " + schema);
+            }
+            found |= !routines.isEmpty();
+            path.add(
+                    schema.equals(Catalog.PG_CATALOG) && !BindContext.EXTENSION_FUNCTIONS.contains(last)
+                            ? null
+                            : routines);
+        }
+        if (!found && !context.isStoredSql()) {
+            SearchPath searched = names.path();
+            context.privileges()
+                    .addBuiltIn(catalog -> Routines.visible(new NameResolver(catalog, searched), name)
+                            .isEmpty());
+        }
+        return found ? new RoutineBinder(context, node, path) : null;
+    }
+
+    /** Binds the call of a CALL statement like {@link #bind}. */
+    public static Bound procedure(BindContext context, FunctionCall node, List<Expr> values) {
+        RoutineBinder binder = of(context, node);
+        if (binder == null && BuiltinFunctions.REGISTRY.contains(context.functionName(node))) {
+            throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, node.name() + " is not a procedure")
+                    .withHint("To call a function, use SELECT.");
+        }
+        return Objects.requireNonNull(
+                (binder == null ? new RoutineBinder(context, node, List.of()) : binder).bind(values, true));
+    }
+
+    /** Returns the values of a call's arguments, without their names and VARIADIC. */
+    public static List<Expression> values(FunctionCall node) {
+        return node.arguments().stream()
+                .map(argument -> argument instanceof NamedArgument named ? named.value() : argument)
+                .toList();
+    }
+
+    private boolean includesBuiltIns() {
+        return path.contains(null)
+                && BuiltinFunctions.REGISTRY.contains(node.name().last().text());
+    }
+
+    /** Classifies the call like {@link CallKind#of}. If the overloads differ in kind, this binds the arguments. */
+    @Nullable
+    CallKind kind(ExpressionBinder binder) {
+        Set<@Nullable CallKind> kinds = new HashSet<>();
+        for (List<RoutineDef> routines : path) {
+            if (routines != null) {
+                routines.forEach(routine -> kinds.add(kindOf(routine)));
+            } else if (includesBuiltIns()) {
+                kinds.add(CallKind.ofBuiltIn(node.name().last().text()));
+            }
+        }
+        if (kinds.size() == 1) {
+            return kinds.iterator().next();
+        }
+        RoutineMatch match = choose(binder.bindOperands(values(node)), false);
+        return match == null ? CallKind.of(node) : kindOf(match.routine());
+    }
+
+    boolean isChosen(ExpressionBinder binder) {
+        return !includesBuiltIns() || choose(binder.bindOperands(values(node)), false) != null;
+    }
+
+    private static @Nullable CallKind kindOf(RoutineDef routine) {
+        return routine.returnsSet() ? CallKind.SET_RETURNING : null;
+    }
+
+    private @Nullable RoutineMatch choose(List<Expr> values, boolean procedure) {
+        List<ColumnDef> types = new ArrayList<>();
+        List<String> names = new ArrayList<>();
+        boolean variadic = false;
+        for (Expression argument : node.arguments()) {
+            if (argument instanceof NamedArgument named) {
+                Stream.ofNullable(named.name()).map(Identifier::text).forEach(names::add);
+                variadic = named.variadic();
+                argument = named.value();
+            }
+            types.add(new ColumnDef("", values.get(types.size()).type(), true, null)
+                    .withDomain(context.domains().of(argument)));
+        }
+        RoutineMatch.CallSite site =
+                new RoutineMatch.CallSite(node.name().toString(), types, names, variadic, procedure);
+        RoutineMatch match = RoutineMatch.choose(site, path, BuiltinFunctions.REGISTRY);
+        if (match == null && (procedure || !includesBuiltIns())) {
+            throw StatementErrors.locate(node, site.undefined());
+        }
+        return match;
+    }
+
+    /**
+     * Chooses the overload, converts the arguments and adds the defaults. Returns null if a built-in function is best.
+     *
+     * @param values the bound {@link #values}
+     */
+    public @Nullable Bound bind(List<Expr> values, boolean procedure) {
+        RoutineMatch match = choose(values, procedure);
+        if (match == null) {
+            return null;
+        }
+        RoutineDef definition = match.routine();
+        requireKind(definition, procedure);
+        List<Integer> positions = match.positions();
+        List<Expr> all = new ArrayList<>(values);
+        positions.stream()
+                .skip(values.size())
+                .forEach(position -> all.add(bindDefault(definition.parameters().get(position), context)));
+        Routine routine = match.instantiate(Exprs.types(all));
+        List<Expression> nodes = values(node);
+        SortedMap<Integer, List<Expr>> byParameter = new TreeMap<>();
+        for (int i = 0; i < all.size(); i++) {
+            int position = positions.get(i);
+            ColumnDef target = routine.parameters().get(position);
+            if (!definition.parameters().get(position).mode().isInput()) {
+                context.coercer().coerce(all.get(i), target.type()); // Determines the type of a statement parameter.
+                continue;
+            }
+            target = isExpanded(match, position) ? RoutineMatch.elementOf(target) : target;
+            DomainDef.Use domain = i < nodes.size() ? context.domains().of(nodes.get(i)) : null;
+            byParameter.computeIfAbsent(position, unused -> new ArrayList<>()).add(convert(all.get(i), domain, target));
+        }
+        List<Expr> arguments = new ArrayList<>();
+        byParameter.forEach((position, converted) ->
+                arguments.add(isExpanded(match, position) ? context.call("array", converted) : converted.get(0)));
+        context.coercer().setRoutine(node.name(), definition);
+        context.privileges().addCall(definition);
+        return new Bound(routine, arguments, positions.subList(0, values.size()));
+    }
+
+    private static boolean isExpanded(RoutineMatch match, int position) {
+        return match.expandsVariadic()
+                && match.routine().parameters().get(position).mode() == RoutineDef.Mode.VARIADIC;
+    }
+
+    private void requireKind(RoutineDef definition, boolean procedure) {
+        if (definition.procedure() != procedure) {
+            throw errorAt(
+                            node,
+                            ErrorCode.WRONG_OBJECT_TYPE,
+                            definition.signature() + (procedure ? " is not a procedure" : " is a procedure"))
+                    .withHint(procedure ? "To call a function, use SELECT." : "To call a procedure, use CALL.");
+        }
+        if (definition.returnsTrigger()) {
+            throw errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, "trigger functions can only be called as triggers");
+        }
+    }
+
+    /** Binds the default of a parameter. It remains untyped only if it is a literal for a polymorphic parameter. */
+    public static Expr bindDefault(RoutineDef.Parameter parameter, BindContext context) {
+        StoredSql sql = Objects.requireNonNull(parameter.value().expression());
+        Expression node = new SqlParser().parseExpression(sql.text());
+        return context.inStoredSql(sql, () -> bindDefault(parameter, node, context));
+    }
+
+    public static Expr bindDefault(RoutineDef.Parameter parameter, Expression node, BindContext context) {
+        ExpressionBinder binder = new ExpressionBinder(context, new RowScope(), "DEFAULT expressions");
+        return parameter.pseudo() == null
+                ? binder.bind(node, parameter.value().type().unconstrained())
+                : binder.bindOperand(node);
+    }
+
+    /** The length or precision of a domain's base type is left to the call, because a cast would truncate. */
+    private Expr convert(Expr value, DomainDef.@Nullable Use domain, ColumnDef target) {
+        DomainDef.Use required = target.domain();
+        if (required == null) {
+            return context.coercer().coerce(value, target.type());
+        }
+        return domain != null && domain.oid() == required.oid()
+                ? value
+                : DomainBinder.check(
+                        context.coercer().coerce(value, target.type().unconstrained()), required, context);
+    }
+
+    /** Returns the expression for a call of a scalar function, which is its body if that can be inlined. */
+    Expr toExpr(Bound bound) {
+        Expr inlined = inline(bound.routine, bound.arguments);
+        if (inlined != null) {
+            return inlined;
+        }
+        requireDefinedResult(bound.routine.result().type(), node);
+        context.recordCall(bound.routine);
+        return Call.of(bound.call(), bound.arguments);
+    }
+
+    /** Rejects a record without known fields, because every value has the type that its plan gives it. */
+    public static void requireDefinedResult(SqlType type, Node node) {
+        if (type.equals(ResolvedCall.UNDEFINED_RECORD)) {
+            throw StatementErrors.unsupported("calling a function that returns record outside FROM", node)
+                    .withHint("Call it in FROM with a column definition list, or give it OUT parameters.");
+        }
+    }
+
+    /** Returns the expression of a body that is a single {@code SELECT expression}, or null. */
+    private static @Nullable Expression soleExpression(RoutineDef definition) {
+        List<ScriptStatement> statements =
+                ScriptSplitter.split(definition.body().text());
+        if (statements.size() != 1
+                || !(new SqlParser().parse(statements.get(0).text()) instanceof Select select)
+                || select.items().size() != 1
+                || !(select.items().get(0) instanceof SelectItem.SelectExpression item)) {
+            return null;
+        }
+        String plain = "SELECT " + SqlPrinter.print(item.expression());
+        String whole = SqlPrinter.rewrite(select, new SqlRewriter() {
+            @Override
+            public List<SelectItem> selectItem(SelectItem other) {
+                return List.of(
+                        other == item
+                                ? new SelectItem.SelectExpression(item.expression(), null, item.position())
+                                : other);
+            }
+        });
+        return whole.equals(plain) ? item.expression() : null;
+    }
+
+    /** Returns the body of a SQL function with the arguments in place of the parameters, or null if a call is needed. */
+    private @Nullable Expr inline(Routine routine, List<Expr> arguments) {
+        RoutineDef definition = routine.definition();
+        List<ColumnDef> inputs = routine.inputs();
+        if (!definition.language().equals(RoutineDef.SQL)
+                || definition.attributes().changesSession()
+                || definition.returnsVoid()
+                || routine.result().domain() != null
+                || routine.result().type().kind() == TypeKind.ROW
+                || !Exprs.types(arguments)
+                        .equals(inputs.stream().map(ColumnDef::type).toList())
+                || arguments.stream().anyMatch(Exprs::isVolatile)) {
+            return null;
+        }
+        return context.inline(definition, inner -> {
+            Expr body = bindBody(routine, inner);
+            return body == null ? null : substitute(body, definition, arguments);
+        });
+    }
+
+    /** Returns a body whose column references are the arguments, or null if it is not a simple expression. */
+    private static @Nullable Expr bindBody(Routine routine, BindContext inner) {
+        try {
+            Expression node = soleExpression(routine.definition());
+            if (node == null) {
+                return null;
+            }
+            inner.setVariables(Variables.ofArguments(routine.definition().name().name(), routine.inputs()));
+            ExpressionBinder binder = new ExpressionBinder(inner, new RowScope(), "function bodies");
+            return toColumns(
+                    inner.coercer().require(binder.bind(node), routine.result().type(), "RETURN", node));
+        } catch (TarnException | ParseException e) {
+            inner.cancellation().throwIfCancelled();
+            return null; // The body has a subquery or an aggregate, or the call will report its error.
+        }
+    }
+
+    private static Expr toColumns(Expr expr) {
+        return expr instanceof ParameterRef parameter
+                ? new ColumnRef(parameter.index(), parameter.type(), true)
+                : Exprs.mapChildren(expr, RoutineBinder::toColumns);
+    }
+
+    private static @Nullable Expr substitute(Expr body, RoutineDef definition, List<Expr> arguments) {
+        if (definition.volatility() == RoutineDef.Volatility.IMMUTABLE
+                ? Exprs.dependsOnSession(body)
+                : definition.volatility() == RoutineDef.Volatility.STABLE && Exprs.isVolatile(body)) {
+            return null;
+        }
+        List<Expr> nullTests = new ArrayList<>();
+        int[] uses = new int[arguments.size()];
+        Exprs.forEach(body, part -> {
+            if (part instanceof ColumnRef column) {
+                uses[column.index()]++;
+            }
+        });
+        int size = Exprs.size(body);
+        for (int i = 0; i < uses.length; i++) {
+            Expr argument = arguments.get(i);
+            if (definition.attributes().strict() && !isStrictIn(body, i)) {
+                nullTests.add(Call.of(Intrinsic.IS_NULL, SqlType.BOOLEAN, argument));
+                uses[i]++;
+            }
+            // An unused argument may be an aggregate or return a set, and a repeated one may be expensive.
+            if (uses[i] == 0
+                    ? !(argument instanceof Literal)
+                    : uses[i] > 1 && Exprs.contains(argument, RoutineBinder::isExpensive)) {
+                return null;
+            }
+            size += uses[i] * Exprs.size(argument);
+        }
+        if (size > MAX_INLINED_NODES) {
+            return null;
+        }
+        Expr result = Exprs.replaceColumns(body, column -> arguments.get(column.index()));
+        return nullTests.isEmpty()
+                ? result
+                : new Case(
+                        List.of(new Case.When(Logical.or(nullTests), Literal.ofNull(body.type()))),
+                        result,
+                        body.type());
+    }
+
+    /** Returns whether an expression is NULL whenever a column is. */
+    private static boolean isStrictIn(Expr expr, int column) {
+        if (expr instanceof ColumnRef reference) {
+            return reference.index() == column;
+        }
+        return (expr instanceof CastExpr
+                        || (expr instanceof Call call
+                                && call.function().nullPolicy().isStrict()))
+                && !Exprs.isVolatile(expr)
+                && Exprs.children(expr).stream().anyMatch(child -> isStrictIn(child, column));
+    }
+
+    private static boolean isExpensive(Expr node) {
+        return node instanceof Subquery || isStoredCall(node);
+    }
+
+    /** Returns whether a node calls a stored function that has not been inlined. */
+    public static boolean isStoredCall(Expr node) {
+        return node instanceof Call call
+                && call.function() instanceof FunctionDefinition function
+                && function.routine() != null;
+    }
+}

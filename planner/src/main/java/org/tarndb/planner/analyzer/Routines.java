@@ -1,0 +1,214 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.RoutineParameter;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.function.Coercions;
+import org.tarndb.planner.function.Routine;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.RoutineDef.Parameter;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/** The lookup of stored routines by name and declared types, and the rules for the result of a SQL body. */
+public final class Routines {
+
+    private Routines() {}
+
+    /** Returns the schemas to search for a name. The temporary schema must be named, so that it cannot hide others. */
+    static List<String> schemasFor(QualifiedName name, NameResolver names) {
+        if (!name.isSimple()) {
+            return List.of(names.resolve(name).schema());
+        }
+        List<String> schemas = PgNames.lookupOrder(names.path(), names.catalog());
+        schemas.removeIf(SearchPath::isTemporary);
+        return schemas;
+    }
+
+    /** Returns the routines with a name that are not hidden by one with the same input types earlier in the path. */
+    public static List<RoutineDef> visible(NameResolver names, QualifiedName name) {
+        Set<List<Long>> seen = new HashSet<>();
+        return schemasFor(name, names).stream()
+                .flatMap(schema -> names
+                        .catalog()
+                        .routines(new ObjectName(schema, name.last().text()))
+                        .stream())
+                .filter(routine -> seen.add(routine.inputOids()))
+                .toList();
+    }
+
+    /** Returns the routine with exactly the given input types, or null. */
+    public static @Nullable RoutineDef find(NameResolver names, QualifiedName name, List<ColumnDef> inputTypes) {
+        List<Long> oids = inputTypes.stream().map(ColumnDef::typeOid).toList();
+        return visible(names, name).stream()
+                .filter(routine -> routine.inputOids().equals(oids))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * Returns the routine that a DDL statement names, or null if it or one of its types does not exist.
+     *
+     * @throws TarnException AMBIGUOUS_FUNCTION, or WRONG_OBJECT_TYPE if the routine is not of the given type
+     */
+    public static @Nullable RoutineDef find(NameResolver names, ObjectType type, QualifiedName name) {
+        try {
+            return require(names, type, name);
+        } catch (TarnException e) {
+            return switch (e.code()) {
+                case UNDEFINED_FUNCTION, UNDEFINED_OBJECT, UNDEFINED_SCHEMA, UNDEFINED_TABLE -> null;
+                default -> throw e;
+            };
+        }
+    }
+
+    /** Looks up a routine like {@link #find}, but throws UNDEFINED_FUNCTION if it does not exist. */
+    public static RoutineDef require(NameResolver names, ObjectType type, QualifiedName name) {
+        String label = type == ObjectType.PROCEDURE ? "procedure" : "function";
+        Predicate<RoutineDef> hasType =
+                routine -> type == ObjectType.ROUTINE || routine.procedure() == (type == ObjectType.PROCEDURE);
+        List<RoutineDef> found = visible(names, name);
+        String text = "\"" + name + "\"";
+        if (name.signature() instanceof RoutineParameter.Signature signature) {
+            List<Parameter> declared = signature.parameters().stream()
+                    .map(node -> declare(node, names))
+                    .toList();
+            text = declared.stream().map(Parameter::typeName).collect(Collectors.joining(", ", name + "(", ")"));
+            found = found.stream()
+                    .filter(routine -> matches(routine, declared, type))
+                    .toList();
+        } else {
+            found = found.stream().filter(hasType).toList();
+        }
+        if (found.isEmpty()) {
+            if (!name.isSimple() && !Catalog.isSystemSchema(names.resolve(name).schema())) {
+                names.requireSchema(names.resolve(name).schema());
+            }
+            throw errorAt(name, ErrorCode.UNDEFINED_FUNCTION, label + " " + text + " does not exist");
+        }
+        if (found.size() > 1) {
+            throw errorAt(name, ErrorCode.AMBIGUOUS_FUNCTION, label + " name \"" + name + "\" is not unique")
+                    .withHint("Specify the argument list.");
+        }
+        if (!hasType.test(found.get(0))) {
+            throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, text + " is not a " + label);
+        }
+        return found.get(0);
+    }
+
+    /** A procedure can also be named by all its parameters, without their modes. */
+    private static boolean matches(RoutineDef routine, List<Parameter> declared, ObjectType type) {
+        List<Long> inputs = declared.stream()
+                .filter(parameter -> parameter.mode().isInput())
+                .map(Parameter::typeOid)
+                .toList();
+        return routine.inputOids().equals(inputs)
+                || (type != ObjectType.FUNCTION
+                        && inputs.size() == declared.size()
+                        && routine.parameters().stream()
+                                .map(Parameter::typeOid)
+                                .toList()
+                                .equals(inputs));
+    }
+
+    /** Resolves the type of a parameter, and ignores its default. As in PostgreSQL, the type loses its modifiers. */
+    public static Parameter declare(RoutineParameter node, NameResolver names) {
+        String name = node.name() == null ? "" : node.name().text();
+        RoutineDef.Mode mode = RoutineDef.Mode.valueOf(node.mode().name());
+        String typeName = node.type().builtinName();
+        PseudoType pseudo = node.ofColumn() ? null : PseudoType.find(typeName);
+        if (pseudo != null && !node.type().array()) {
+            return new Parameter(new ColumnDef(name, SqlType.UNKNOWN, true, null), mode, pseudo);
+        }
+        if (pseudo != null || typeName.matches("any|cstring|internal|event_trigger|any(compatible)?(multi)?range")) {
+            throw StatementErrors.unsupported("type " + SqlPrinter.print(node.type()) + " in a routine", node);
+        }
+        ColumnDef value = node.ofColumn() ? column(node.type().name(), names) : TypeNames.declare(node.type(), names);
+        SqlType base = value.type().baseType();
+        boolean keeps = value.domain() != null || base.equals(SqlType.NAME) || base.equals(SqlType.OID);
+        return new Parameter(
+                new ColumnDef(name, keeps ? value.type() : value.type().unconstrained(), true, null)
+                        .withDomain(value.domain()),
+                mode,
+                null);
+    }
+
+    private static ColumnDef column(QualifiedName name, NameResolver names) {
+        QualifiedName table = name.qualifier();
+        if (table == null) {
+            throw errorAt(name, ErrorCode.SYNTAX_ERROR, "improper %TYPE reference (too few dotted names): " + name);
+        }
+        SchemaObject relation = names.requireRelation(table);
+        return relation.columns().get(NameResolver.requireColumn(relation, name.last()));
+    }
+
+    /**
+     * Checks the columns of the last statement of a SQL body against the result type.
+     *
+     * @return true if the columns are the fields of the result, and false if the only column is the result
+     * @throws TarnException INVALID_FUNCTION_DEFINITION if they do not match
+     */
+    public static boolean returnsFields(Routine routine, List<ResultColumn> columns) {
+        SqlType type = routine.result().type();
+        if (columns.isEmpty()) {
+            throw mismatch(routine, "The final statement must be a query or have a RETURNING clause.");
+        }
+        boolean procedure = routine.definition().procedure();
+        boolean severalOutputs = routine.definition().outputs().size() > 1;
+        if (columns.size() == 1
+                && !(procedure && severalOutputs)
+                && Coercions.isAllowed(columns.get(0).type(), type, Coercions.Context.ASSIGNMENT)) {
+            return false;
+        }
+        if (type.kind() != TypeKind.ROW) {
+            throw mismatch(
+                    routine,
+                    columns.size() == 1
+                            ? "Actual return type is " + columns.get(0).type() + "."
+                            : "The final statement must return exactly one column.");
+        }
+        if (!routine.returnsUndefinedRecord() && columns.size() != type.fields().size()) {
+            throw mismatch(
+                    routine,
+                    "The final statement returns too "
+                            + (columns.size() > type.fields().size() ? "many" : "few") + " columns.");
+        }
+        for (int i = 0; i < type.fields().size(); i++) {
+            SqlType field = type.fields().get(i).type();
+            if (!Coercions.isAllowed(columns.get(i).type(), field, Coercions.Context.ASSIGNMENT)) {
+                throw mismatch(
+                        routine,
+                        "The final statement returns " + columns.get(i).type() + " instead of " + field + " at column "
+                                + (i + 1) + ".");
+            }
+        }
+        return true;
+    }
+
+    private static TarnException mismatch(Routine routine, String detail) {
+        return new TarnException(
+                        ErrorCode.INVALID_FUNCTION_DEFINITION,
+                        "return type mismatch in function declared to return "
+                                + routine.result().type())
+                .withDetail(detail);
+    }
+}

@@ -1,0 +1,115 @@
+package org.tarndb.planner.catalog;
+
+import static org.tarndb.parser.Identifiers.quote;
+import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.RoutineDef.Mode;
+import org.tarndb.storage.catalog.RoutineDef.Parameter;
+
+/** The SQL text of stored routines, as dumps and {@code pg_get_functiondef} show it. */
+public final class PgRoutines {
+
+    private PgRoutines() {}
+
+    private static String type(Parameter parameter, Function<ColumnDef, String> types) {
+        return parameter.pseudo() == null ? types.apply(parameter.value()) : parameter.typeName();
+    }
+
+    /** Returns the parameter list without parentheses. {@code types} prints the name of a type. */
+    public static String arguments(RoutineDef routine, boolean withDefaults, Function<ColumnDef, String> types) {
+        StringJoiner list = new StringJoiner(", ");
+        for (Parameter parameter : routine.parameters()) {
+            String value = withDefaults ? parameter.value().defaultSql() : null;
+            if (parameter.mode() != Mode.TABLE) {
+                list.add((parameter.mode() == Mode.IN && !routine.procedure() ? "" : parameter.mode() + " ")
+                        + named(parameter, types)
+                        + (value == null ? "" : " DEFAULT " + value));
+            }
+        }
+        return list.toString();
+    }
+
+    private static String named(Parameter parameter, Function<ColumnDef, String> types) {
+        String name = parameter.name();
+        return (name.isEmpty()
+                        ? ""
+                        : (Identifiers.canNameParameter(name) ? name : '"' + name.replace("\"", "\"\"") + '"') + " ")
+                + type(parameter, types);
+    }
+
+    /** Returns the text after RETURNS, or null for a procedure. */
+    public static @Nullable String result(RoutineDef routine, Function<ColumnDef, String> types) {
+        if (routine.parameters().stream().anyMatch(parameter -> parameter.mode() == Mode.TABLE)) {
+            return routine.outputs().stream()
+                    .map(column -> named(column, types))
+                    .collect(Collectors.joining(", ", "TABLE(", ")"));
+        }
+        return routine.procedure() ? null : (routine.returnsSet() ? "SETOF " : "") + type(routine.result(), types);
+    }
+
+    /** Returns an unquoted body, or null if the body is a string. */
+    public static @Nullable String sqlBody(RoutineDef routine) {
+        List<ScriptStatement> statements = ScriptSplitter.split(routine.body().text());
+        return switch (routine.form()) {
+            case STRING -> null;
+            case RETURN -> "RETURN " + routine.body().text().substring("SELECT ".length());
+            case ATOMIC ->
+                statements.stream()
+                        .map(statement -> " " + statement.text() + ";\n")
+                        .collect(Collectors.joining("", "BEGIN ATOMIC\n", "END"));
+        };
+    }
+
+    /** Returns the CREATE statement, which ends with a line break instead of a semicolon. */
+    public static String definition(RoutineDef routine, boolean orReplace, Function<ColumnDef, String> types) {
+        ObjectName name = routine.name();
+        StringBuilder sql = new StringBuilder(orReplace ? "CREATE OR REPLACE " : "CREATE ")
+                .append(routine.kind() + " " + (name.isTemporary() ? "pg_temp" : quote(name.schema())))
+                .append("." + quote(name.name()) + "(" + arguments(routine, true, types) + ")\n")
+                .append(routine.procedure() ? "" : " RETURNS " + result(routine, types) + "\n")
+                .append(" LANGUAGE " + routine.language() + "\n");
+        RoutineDef.Attributes actual = routine.attributes();
+        RoutineDef.Attributes initial = RoutineDef.Attributes.initial(routine.returnsSet());
+        String options = (actual.volatility() == initial.volatility() ? "" : " " + actual.volatility())
+                + (actual.parallel().equals(initial.parallel())
+                        ? ""
+                        : " PARALLEL " + actual.parallel().toUpperCase(Locale.ROOT))
+                + (actual.strict() ? " STRICT" : "")
+                + (actual.securityDefiner() ? " SECURITY DEFINER" : "")
+                + (actual.leakproof() ? " LEAKPROOF" : "")
+                + (actual.cost().equals(initial.cost()) ? "" : " COST " + actual.cost())
+                + (actual.rows().equals(initial.rows()) ? "" : " ROWS " + actual.rows());
+        sql.append(options.isEmpty() ? "" : options + "\n");
+        actual.settings().forEach((setting, value) -> sql.append(" SET " + setting(setting, value) + "\n"));
+        if (routine.form() != RoutineDef.Form.STRING) {
+            return sql + sqlBody(routine) + "\n";
+        }
+        String tag = "$" + routine.kind().label();
+        while (routine.body().text().contains(tag)) {
+            tag += "x";
+        }
+        return sql + "AS " + tag + "$" + routine.body().text() + tag + "$\n";
+    }
+
+    private static String setting(String name, String value) {
+        List<String> values = name.equals("search_path") ? Identifiers.split(value, ',') : null;
+        return Stream.of(name.split("\\.")).map(Identifiers::quote).collect(Collectors.joining(".")) + " TO "
+                + (values == null || values.isEmpty()
+                        ? quoteLiteral(value)
+                        : values.stream().map(SqlPrinter::quoteLiteral).collect(Collectors.joining(", ")));
+    }
+}

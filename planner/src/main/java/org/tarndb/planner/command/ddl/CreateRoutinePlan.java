@@ -1,0 +1,380 @@
+package org.tarndb.planner.command.ddl;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.CallProcedure;
+import org.tarndb.parser.ast.statement.CreateRoutine;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.RoutineOption;
+import org.tarndb.parser.ast.statement.RoutineParameter;
+import org.tarndb.parser.ast.statement.ShowVariable;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.WithStatement;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.RoutineBinder;
+import org.tarndb.planner.analyzer.Routines;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.dml.DmlPlanner;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.function.Routine;
+import org.tarndb.planner.function.RoutineLanguage;
+import org.tarndb.planner.function.SessionServices;
+import org.tarndb.planner.function.Variables;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.RoutineDef.Form;
+import org.tarndb.storage.catalog.RoutineDef.Mode;
+import org.tarndb.storage.catalog.RoutineDef.Parameter;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.txn.view.ReadView;
+
+/**
+ * The plan for CREATE FUNCTION and CREATE PROCEDURE.
+ *
+ * @param planners creates a query planner for the catalog that is current at execution time
+ * @param languages looks up a language by name
+ */
+public record CreateRoutinePlan(
+        CreateRoutine node,
+        BiFunction<ReadView, StatementContext, QueryPlanner> planners,
+        Function<String, RoutineLanguage> languages) {
+
+    private static final int MAX_ARGUMENTS = 100;
+
+    public void create(DdlContext ddl) {
+        RoutineDef routine = define(ddl, ddl.nameForCreate(node.name(), false));
+        RoutineDef old = ddl.schema().lockSignature(routine);
+        if (old == null || !node.orReplace()) {
+            routine = ddl.schema().createObject(routine::withId);
+            ddl.own(routine);
+        } else {
+            ddl.latestAuthorizer().requireOwner(old);
+            ddl.schema().lock(old);
+            ddl.latestAuthorizer().requireOwner(old); // The owner may have changed during the wait.
+            requireCompatible(old, routine);
+            routine = routine.withId(old.id());
+            RoutineHandler.replace(ddl, old, routine);
+        }
+        if (routine.form() == Form.STRING && "on".equals(services(ddl).setting("check_function_bodies"))) {
+            validate(ddl, routine);
+        }
+    }
+
+    private static SessionServices services(DdlContext ddl) {
+        return ddl.session().context().session().services();
+    }
+
+    private RoutineDef define(DdlContext ddl, ObjectName name) {
+        String language = Objects.requireNonNullElse(
+                option(RoutineOption.Kind.LANGUAGE), node.body() == null ? "" : RoutineDef.SQL);
+        require(!language.isEmpty(), "no language specified");
+        Objects.requireNonNull(languages.apply(language));
+        List<Parameter> parameters = new ArrayList<>();
+        node.parameters().forEach(parameter -> parameters.add(parameter(ddl, parameter, name, parameters)));
+        String source = option(RoutineOption.Kind.AS);
+        require(source != null || node.body() != null, "no function body specified");
+        require(source == null || node.body() == null, "duplicate function body specified");
+        RoutineDef routine = new RoutineDef(
+                0,
+                name,
+                node.type() == ObjectType.PROCEDURE,
+                parameters,
+                result(ddl, name, parameters),
+                node.returnsSet(),
+                language,
+                node.body() == null ? Form.STRING : node.body().atomic() ? Form.ATOMIC : Form.RETURN,
+                new StoredSql(Objects.requireNonNullElse(source, "")),
+                RoutineDef.Attributes.initial(node.returnsSet()));
+        checkTypes(routine);
+        routine = RoutineHandler.withOptions(ddl, routine, node.options());
+        return node.body() == null ? routine : routine.withBody(bindBody(ddl, routine, node.body()));
+    }
+
+    private @Nullable String option(RoutineOption.Kind kind) {
+        return node.options().stream()
+                .filter(option -> option.kind() == kind)
+                .map(RoutineOption::value)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void require(boolean condition, String message) {
+        if (!condition) {
+            throw errorAt(node, ErrorCode.INVALID_FUNCTION_DEFINITION, message);
+        }
+    }
+
+    private Parameter parameter(DdlContext ddl, RoutineParameter syntax, ObjectName routine, List<Parameter> earlier) {
+        Parameter parameter = Routines.declare(syntax, ddl.names());
+        ddl.lockType(parameter.value(), routine);
+        Mode mode = parameter.mode();
+        boolean hasArgument = mode.isInput() || node.type() == ObjectType.PROCEDURE;
+        for (Parameter other : earlier) {
+            require(
+                    !hasArgument || other.mode() != Mode.VARIADIC,
+                    "VARIADIC parameter must be the last input parameter");
+            require(
+                    parameter.name().isEmpty()
+                            || !parameter.name().equals(other.name())
+                            || (mode.isInput() != other.mode().isInput()
+                                    && mode.isOutput() != other.mode().isOutput()),
+                    "parameter name \"" + parameter.name() + "\" used more than once");
+            require(
+                    !hasArgument
+                            || syntax.defaultValue() != null
+                            || other.value().expression() == null,
+                    "parameters after one with a default value must also have defaults");
+            if (mode == Mode.TABLE && other.mode() != Mode.TABLE && other.mode().isOutput()) {
+                throw errorAt(
+                        syntax, ErrorCode.SYNTAX_ERROR, "OUT and INOUT arguments are not allowed in TABLE functions");
+            }
+        }
+        require(
+                mode != Mode.VARIADIC
+                        || (parameter.pseudo() == null
+                                ? parameter.value().type().kind() == TypeKind.ARRAY
+                                        && parameter.value().scalarDomain() == null
+                                : parameter.pseudo().isArray()),
+                "VARIADIC parameter must be an array");
+        Expression value = syntax.defaultValue();
+        if (value == null) {
+            return parameter;
+        }
+        require(mode.isInput(), "only input parameters can have default values");
+        BindContext context = ddl.newBindContext();
+        Expr bound = RoutineBinder.bindDefault(parameter, value, context);
+        if (parameter.pseudo() != null
+                && parameter.pseudo().isArray()
+                && !Coercer.isUnknown(bound)
+                && bound.type().kind() != TypeKind.ARRAY) {
+            throw errorAt(
+                    value,
+                    ErrorCode.DATATYPE_MISMATCH,
+                    "argument of DEFAULT must be an array, not type " + bound.type());
+        }
+        return parameter.withValue(parameter.value().withDefault(ddl.store(value, routine, null, context)));
+    }
+
+    private Parameter result(DdlContext ddl, ObjectName routine, List<Parameter> parameters) {
+        List<Parameter> outputs = parameters.stream()
+                .filter(parameter -> parameter.mode().isOutput())
+                .toList();
+        if (node.type() == ObjectType.PROCEDURE) {
+            return Parameter.of(outputs.isEmpty() ? PseudoType.VOID : PseudoType.RECORD);
+        }
+        Parameter implied = outputs.size() == 1
+                ? new Parameter(
+                        outputs.get(0).value().withName("").withDefault(null),
+                        Mode.OUT,
+                        outputs.get(0).pseudo())
+                : Parameter.of(PseudoType.RECORD);
+        if (node.result() == null) {
+            require(!outputs.isEmpty(), "function result type must be specified");
+            return implied;
+        }
+        Parameter declared = Routines.declare(node.result(), ddl.names());
+        require(
+                outputs.isEmpty() || declared.typeOid() == implied.typeOid(),
+                "function result type must be " + implied.typeName() + " because of OUT parameters");
+        ddl.lockType(declared.value(), routine);
+        return declared;
+    }
+
+    private void checkTypes(RoutineDef routine) {
+        if (routine.inputs().size() > MAX_ARGUMENTS) {
+            throw errorAt(
+                    node,
+                    ErrorCode.TOO_MANY_ARGUMENTS,
+                    "functions cannot have more than " + MAX_ARGUMENTS + " arguments");
+        }
+        boolean sql = routine.language().equals(RoutineDef.SQL);
+        for (Parameter parameter : routine.parametersAndResult().toList()) {
+            PseudoType pseudo = parameter.pseudo();
+            if (pseudo != null && pseudo.isPolymorphic()) {
+                require(
+                        routine.inputs().stream()
+                                .map(Parameter::pseudo)
+                                .anyMatch(input -> input != null
+                                        && input.isPolymorphic()
+                                        && input.isCompatible() == pseudo.isCompatible()),
+                        "cannot determine result data type");
+                require(
+                        routine.form() == Form.STRING,
+                        "a function with an unquoted body cannot have polymorphic arguments");
+            } else if (pseudo != null && parameter.mode().isInput()) {
+                require(!sql, "SQL functions cannot have arguments of type " + pseudo.sqlName());
+                if (pseudo != PseudoType.RECORD) {
+                    throw StatementErrors.unsupported("an argument of type " + pseudo.sqlName(), node);
+                }
+            }
+        }
+        require(!routine.returnsTrigger() || !sql, "SQL functions cannot return type trigger");
+        require(
+                !routine.returnsTrigger() || routine.parameters().isEmpty(),
+                "trigger functions cannot have declared arguments");
+        require(sql || routine.form() == Form.STRING, "an unquoted function body is only valid for language SQL");
+    }
+
+    /** Rejects a replacement that would change the meaning of existing calls. */
+    private void requireCompatible(RoutineDef old, RoutineDef routine) {
+        if (old.procedure() != routine.procedure()) {
+            throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "cannot change routine kind")
+                    .withDetail("\"" + old.name() + "\" is a " + old.kind().label() + ".");
+        }
+        try {
+            require(
+                    old.returnsSet() == routine.returnsSet() && resultOf(old).equals(resultOf(routine)),
+                    "cannot change return type of existing function");
+            for (int i = 0; i < old.inputs().size(); i++) {
+                Parameter before = old.inputs().get(i);
+                Parameter after = routine.inputs().get(i);
+                require(
+                        before.name().isEmpty() || before.name().equals(after.name()),
+                        "cannot change name of input parameter \"" + before.name() + "\"");
+                require(
+                        before.value().expression() == null || after.value().expression() != null,
+                        "cannot remove parameter defaults from existing function");
+            }
+        } catch (TarnException e) {
+            throw e.withHint("Use DROP " + old.kind() + " " + old.signature() + " first.");
+        }
+    }
+
+    private static List<Object> resultOf(RoutineDef routine) {
+        List<Object> result = new ArrayList<>(List.of(routine.result().typeOid()));
+        if (routine.result().pseudo() == PseudoType.RECORD) {
+            routine.outputs().forEach(output -> result.add(List.of(output.name(), output.typeOid())));
+        }
+        return result;
+    }
+
+    private QueryPlanner planner(DdlContext ddl, RoutineDef routine) {
+        QueryPlanner planner = planners.apply(ddl.scope().view(), ddl.session().context());
+        planner.context()
+                .setVariables(Variables.ofArguments(
+                        routine.name().name(), Routine.of(routine).inputs()));
+        return planner;
+    }
+
+    /** Plans a statement, and returns its result columns. Returns null for a statement that is not analyzed yet. */
+    static @Nullable List<ResultColumn> analyze(Statement statement, QueryPlanner planner) {
+        if (statement instanceof Query query) {
+            return planner.plan(query).columns();
+        }
+        if (statement instanceof DmlStatement || statement instanceof WithStatement) {
+            return DmlPlanner.plan(statement, planner).columns();
+        }
+        return statement instanceof Explain || statement instanceof ShowVariable || statement instanceof CallProcedure
+                ? null
+                : List.of();
+    }
+
+    private static void checkResult(RoutineDef routine, @Nullable List<ResultColumn> columns) {
+        if (columns != null && !routine.returnsVoid()) {
+            Routines.returnsFields(Routine.of(routine), columns);
+        }
+    }
+
+    /** Returns the statements of an unquoted body in the form that views are stored in, and locks what they use. */
+    private StoredSql bindBody(DdlContext ddl, RoutineDef routine, CreateRoutine.Body body) {
+        List<String> texts = new ArrayList<>();
+        List<ObjectAddress> uses = new ArrayList<>();
+        List<ResultColumn> columns = List.of();
+        for (Statement statement : body.statements()) {
+            QueryPlanner planner = planner(ddl, routine);
+            BindContext context = planner.context();
+            columns = context.withFixedLiterals(() -> analyze(statement, planner));
+            ObjectReferences rewriter = new BodyRewriter(ddl, context);
+            texts.add(SqlPrinter.rewrite(statement, rewriter));
+            uses.addAll(CreateViewPlan.dependencies(
+                    context.references(), ddl.names().catalog()));
+            uses.addAll(rewriter.uses);
+        }
+        checkResult(routine, columns);
+        uses.stream()
+                .flatMap(used -> Stream.ofNullable(ddl.names().catalog().object(used.id())))
+                .distinct()
+                .forEach(used -> ddl.lockUsed(used, routine.name()));
+        return new StoredSql(String.join(";\n", texts), uses);
+    }
+
+    /** A rewriter for a body that runs under the caller's search path, so even built-in functions are qualified. */
+    private static final class BodyRewriter extends CreateViewPlan.QueryRewriter {
+
+        private final NameResolver names;
+
+        BodyRewriter(DdlContext ddl, BindContext bound) {
+            super(ddl, bound);
+            this.names = bound.names();
+        }
+
+        @Override
+        public QualifiedName function(QualifiedName name) {
+            QualifiedName stored = super.function(name);
+            return stored.isSimple()
+                            && BuiltinFunctions.REGISTRY.contains(stored.last().text())
+                    ? Identifiers.qualified(
+                            List.of(Catalog.PG_CATALOG, stored.last().text()))
+                    : stored;
+        }
+
+        /** The statement may assign columns by position, so it depends on all of them. */
+        @Override
+        public QualifiedName target(QualifiedName name) {
+            SchemaObject table = names.requireRelation(name);
+            uses.add(ObjectAddress.of(table));
+            table.columns().forEach(column -> uses.add(ObjectAddress.column(table, column.name())));
+            return qualified(table.name());
+        }
+    }
+
+    /** Checks a quoted body. A SQL body is analyzed too, unless its types are not known yet. */
+    private void validate(DdlContext ddl, RoutineDef routine) {
+        languages.apply(routine.language()).validate(routine, ddl.session().context());
+        if (!routine.language().equals(RoutineDef.SQL)
+                || routine.parameters().stream().anyMatch(Parameter::isPolymorphic)) {
+            return;
+        }
+        List<ResultColumn> columns = List.of();
+        try {
+            for (ScriptStatement text : ScriptSplitter.split(routine.body().text())) {
+                QueryPlanner planner = planner(ddl, routine);
+                planner.context().enterRoutine(routine);
+                columns = analyze(new SqlParser().parse(text.text()), planner);
+            }
+            checkResult(routine, columns);
+        } catch (TarnException e) {
+            throw e.withContext("SQL function \"" + routine.name().name() + "\"");
+        }
+    }
+}

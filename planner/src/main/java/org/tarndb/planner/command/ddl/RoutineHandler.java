@@ -1,0 +1,205 @@
+package org.tarndb.planner.command.ddl;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.time.ZoneOffset;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.statement.AlterRoutine;
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.RoutineOption;
+import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.Routines;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.SettingValues;
+import org.tarndb.planner.catalog.PgRoutines;
+import org.tarndb.planner.function.Routine;
+import org.tarndb.planner.function.SessionServices;
+import org.tarndb.planner.function.Variables;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.RoutineDef.Attributes;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/** The handler of functions and procedures, and ALTER FUNCTION. */
+public final class RoutineHandler extends ObjectHandler<RoutineDef> {
+
+    private final ObjectType type;
+
+    RoutineHandler(ObjectType type) {
+        super(ObjectKind.FUNCTION, RoutineDef.class);
+        this.type = type;
+    }
+
+    @Override
+    boolean exists(NameResolver names, QualifiedName name) {
+        return Routines.find(names, type, name) != null;
+    }
+
+    @Override
+    SchemaObject resolve(NameResolver names, QualifiedName name) {
+        return Routines.require(names, type, name);
+    }
+
+    @Override
+    boolean includes(SchemaObject object) {
+        return type == ObjectType.ROUTINE
+                ? object.kind().isRoutine()
+                : object.kind().name().equals(type.name());
+    }
+
+    public static void alter(DdlContext ddl, AlterRoutine node) {
+        RoutineDef old = (RoutineDef) Objects.requireNonNull(ddl.lock(node.name(), node.type(), false));
+        replace(ddl, old, withOptions(ddl, old, node.options()));
+    }
+
+    /** Replaces a locked routine. */
+    static void replace(DdlContext ddl, RoutineDef old, RoutineDef routine) {
+        ddl.schema().replaceObject(routine);
+    }
+
+    /** Applies the clauses other than AS and LANGUAGE. */
+    static RoutineDef withOptions(DdlContext ddl, RoutineDef routine, List<RoutineOption> options) {
+        Attributes old = routine.attributes();
+        Map<RoutineOption.Kind, String> values = new EnumMap<>(RoutineOption.Kind.class);
+        Map<String, String> settings = new LinkedHashMap<>(old.settings());
+        for (RoutineOption option : options) {
+            switch (option.kind()) {
+                case AS, LANGUAGE, SECURITY_DEFINER -> {}
+                case SET -> set(ddl, option, settings);
+                default -> check(ddl, routine, option);
+            }
+            values.put(option.kind(), option.value());
+        }
+        BiFunction<RoutineOption.Kind, Object, String> value =
+                (kind, before) -> values.getOrDefault(kind, before.toString());
+        return routine.withAttributes(new Attributes(
+                RoutineDef.Volatility.valueOf(value.apply(RoutineOption.Kind.VOLATILITY, old.volatility())
+                        .toUpperCase(Locale.ROOT)),
+                Boolean.parseBoolean(value.apply(RoutineOption.Kind.STRICT, old.strict())),
+                Boolean.parseBoolean(value.apply(RoutineOption.Kind.SECURITY_DEFINER, old.securityDefiner())),
+                Boolean.parseBoolean(value.apply(RoutineOption.Kind.LEAKPROOF, old.leakproof())),
+                value.apply(RoutineOption.Kind.PARALLEL, old.parallel()),
+                SqlType.REAL.format(number(value.apply(RoutineOption.Kind.COST, old.cost())), ZoneOffset.UTC),
+                SqlType.REAL.format(number(value.apply(RoutineOption.Kind.ROWS, old.rows())), ZoneOffset.UTC),
+                settings));
+    }
+
+    private static Double number(String text) {
+        return (Double) SqlType.REAL.parse(text, ZoneOffset.UTC);
+    }
+
+    private static void check(DdlContext ddl, RoutineDef routine, RoutineOption option) {
+        RoutineOption.Kind kind = option.kind();
+        if (routine.procedure()) {
+            throw errorAt(option, ErrorCode.INVALID_FUNCTION_DEFINITION, "invalid attribute in procedure definition");
+        }
+        if ((kind == RoutineOption.Kind.COST || kind == RoutineOption.Kind.ROWS) && number(option.value()) <= 0) {
+            throw errorAt(option, ErrorCode.INVALID_PARAMETER_VALUE, kind + " must be positive");
+        }
+        if (kind == RoutineOption.Kind.ROWS && !routine.returnsSet()) {
+            throw errorAt(
+                    option, ErrorCode.INVALID_PARAMETER_VALUE, "ROWS is only allowed if the function returns a set");
+        }
+        if (kind == RoutineOption.Kind.LEAKPROOF && Boolean.parseBoolean(option.value())) {
+            ddl.session().authorizer().requireAdministrator("define a leakproof function");
+        }
+    }
+
+    private static void set(DdlContext ddl, RoutineOption option, Map<String, String> settings) {
+        SessionServices session = ddl.session().context().session().services();
+        String name = option.value();
+        SetVariable clause = option.setting();
+        if (name.equals("all") && clause != null && clause.values().isEmpty()) {
+            settings.clear();
+            return;
+        }
+        String value = clause == null
+                ? Objects.requireNonNullElse(session.setting(name), "")
+                : clause.values().isEmpty() ? null : SettingValues.ofList(name, clause.values());
+        if (value == null) {
+            settings.remove(name);
+        } else {
+            session.checkSetting(name, value);
+            settings.put(name, value);
+        }
+    }
+
+    @Override
+    void rewrite(DdlContext ddl, RoutineDef routine, SqlRewriter rewriter) {
+        RoutineDef changed = routine.withValues(value -> value.expression() == null
+                ? value
+                : value.withDefault(value.expression()
+                        .rewrite(sql -> SqlPrinter.rewrite(new SqlParser().parseExpression(sql), rewriter))));
+        ddl.schema().replaceObject(rewriteBody(changed, statement -> SqlPrinter.rewrite(statement, rewriter)));
+    }
+
+    @Override
+    void rewriteBound(
+            DdlContext ddl, RoutineDef routine, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
+        BindContext context = planner.context();
+        SqlRewriter rewriter = rewriters.apply(context.coercer());
+        RoutineDef changed = routine.withValues(value -> value.expression() == null
+                ? value
+                : value.withDefault(value.expression().rewrite(sql -> {
+                    Expression node = new SqlParser().parseExpression(sql);
+                    ExpressionBinder binder = new ExpressionBinder(context, new RowScope(), "DEFAULT expressions");
+                    context.inStoredSql(() -> value.type().kind() == TypeKind.UNKNOWN
+                            ? binder.bindOperand(node)
+                            : binder.bind(node, value.type()));
+                    return SqlPrinter.rewrite(node, rewriter);
+                })));
+        Variables arguments =
+                Variables.ofArguments(routine.name().name(), Routine.of(routine).inputs());
+        ddl.schema()
+                .replaceObject(rewriteBody(
+                        changed,
+                        statement -> context.withVariables(arguments, () -> {
+                            CreateRoutinePlan.analyze(statement, planner);
+                            return SqlPrinter.rewrite(statement, rewriter);
+                        })));
+    }
+
+    private static RoutineDef rewriteBody(RoutineDef routine, Function<Statement, String> printer) {
+        return routine.form() == RoutineDef.Form.STRING
+                ? routine
+                : routine.withBody(routine.body()
+                        .rewrite(sql -> ScriptSplitter.split(sql).stream()
+                                .map(statement -> printer.apply(new SqlParser().parse(statement.text())))
+                                .collect(Collectors.joining(";\n"))));
+    }
+
+    @Override
+    void dump(RoutineDef routine, DdlScript script) {
+        script.create(
+                routine,
+                PgRoutines.definition(routine, false, RoutineHandler::typeName).strip());
+    }
+
+    static String typeName(ColumnDef value) {
+        return DdlGenerator.declaredType(value).replace(" COLLATE \"C\"", "");
+    }
+}

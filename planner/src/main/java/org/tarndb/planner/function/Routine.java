@@ -1,0 +1,90 @@
+package org.tarndb.planner.function;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.RoutineDef.Parameter;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * A stored function or procedure with the actual types of one call. Immutable.
+ *
+ * @param parameters the name and the actual type of each parameter of the definition
+ * @param result the type of the result, or of each row of a set. It is that of the only output parameter, a row of
+ *     several, text for {@code void}, and {@link ResolvedCall#UNDEFINED_RECORD} for a record of unknown fields.
+ * @param table the table or view of a trigger, or null
+ */
+public record Routine(
+        RoutineDef definition,
+        List<ColumnDef> parameters,
+        ColumnDef result,
+        @Nullable SchemaObject table) {
+
+    /** Creates a routine whose polymorphic and record parameters get their types from a function of their position. */
+    static Routine of(RoutineDef definition, BiFunction<Parameter, Integer, SqlType> actualTypes) {
+        List<ColumnDef> parameters = new ArrayList<>();
+        List<SqlType.Field> fields = new ArrayList<>();
+        ColumnDef result = null;
+        for (Parameter parameter : definition.parameters()) {
+            ColumnDef value = resolve(parameter, parameters.size(), actualTypes);
+            parameters.add(value);
+            if (parameter.mode().isOutput()) {
+                String name = value.name().isEmpty() ? "column" + (fields.size() + 1) : value.name();
+                fields.add(new SqlType.Field(name, value.type(), value.domain()));
+                result = fields.size() == 1 ? value : new ColumnDef("", SqlType.row(fields), true, null);
+            }
+        }
+        return new Routine(
+                definition,
+                List.copyOf(parameters),
+                result != null ? result : resolve(definition.result(), -1, actualTypes),
+                null);
+    }
+
+    private static ColumnDef resolve(
+            Parameter parameter, int position, BiFunction<Parameter, Integer, SqlType> actualTypes) {
+        ColumnDef value = parameter.value().withDefault(null);
+        if (parameter.pseudo() == null) {
+            return value;
+        }
+        return value.withType(
+                parameter.pseudo() == PseudoType.VOID ? SqlType.TEXT : actualTypes.apply(parameter, position));
+    }
+
+    /** Creates a routine with its declared types, which must not be polymorphic. */
+    public static Routine of(RoutineDef definition) {
+        return of(definition, (parameter, position) -> ResolvedCall.UNDEFINED_RECORD);
+    }
+
+    public static Routine ofTrigger(RoutineDef definition, SchemaObject table) {
+        return new Routine(definition, List.of(), of(definition).result, table);
+    }
+
+    /** Returns a copy with the row type of a column definition list. */
+    public Routine withResultType(SqlType type) {
+        return new Routine(definition, parameters, result.withType(type), table);
+    }
+
+    public List<ColumnDef> inputs() {
+        return IntStream.range(0, parameters.size())
+                .filter(i -> definition.parameters().get(i).mode().isInput())
+                .mapToObj(parameters::get)
+                .toList();
+    }
+
+    /** Returns whether the statements of the body must use their caller's read snapshot, and cannot write. */
+    public boolean isReadOnly() {
+        return definition.volatility() != RoutineDef.Volatility.VOLATILE;
+    }
+
+    /** Returns whether the result is a record whose fields the call does not specify. */
+    public boolean returnsUndefinedRecord() {
+        return result.type().equals(ResolvedCall.UNDEFINED_RECORD);
+    }
+}

@@ -1,0 +1,216 @@
+package org.tarndb.planner.session;
+
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.command.SqlLanguage;
+import org.tarndb.planner.exec.modify.RowExpr;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Routine;
+import org.tarndb.planner.function.RoutineLanguage;
+import org.tarndb.planner.function.RoutineLanguage.Body;
+import org.tarndb.planner.function.RoutineLanguage.Invocation;
+import org.tarndb.planner.function.RoutineLanguage.TriggerData;
+import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.txn.statement.StackDepth;
+
+/**
+ * The part of a session that calls stored routines. It keeps their compiled bodies, and does what is the same in every
+ * language: privileges, settings, the depth limit and the checks of domains. Not thread-safe.
+ */
+final class RoutineCalls {
+
+    private static final int MAX_CACHED = 1000;
+
+    /** @param resultCheck the check of the domains in the result, or null */
+    private record Compiled(
+            Body body, List<ColumnDef> inputs, @Nullable RowExpr resultCheck) {}
+
+    private final DefaultSession session;
+    private final Map<Routine, Compiled> byValue = new HashMap<>();
+
+    /** A cheaper index of {@link #byValue}, since a plan passes the same instance for every row. */
+    private final Map<Routine, Compiled> byIdentity = new IdentityHashMap<>();
+
+    private @Nullable Catalog cachedFor;
+    private int depth;
+
+    /** The number of running routines that cannot end the transaction. */
+    private int atomicDepth;
+
+    RoutineCalls(DefaultSession session) {
+        this.session = session;
+    }
+
+    /** Looks up a language. Throws UNDEFINED_OBJECT or FEATURE_NOT_SUPPORTED. */
+    static RoutineLanguage language(String name) {
+        return switch (name) {
+            case RoutineDef.SQL -> new SqlLanguage();
+            case "plpgsql", "c", "internal" ->
+                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "language \"" + name + "\" is not supported");
+            default ->
+                throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "language \"" + name + "\" does not exist")
+                        .withHint("The available languages are sql and plpgsql.");
+        };
+    }
+
+    /** Returns whether a running routine prevents COMMIT and ROLLBACK. */
+    boolean isAtomic() {
+        return atomicDepth > 0;
+    }
+
+    /** See {@link NestedStatements#call}. */
+    @Nullable
+    Object call(
+            StatementContext caller,
+            Routine routine,
+            @Nullable Object[] arguments,
+            @Nullable Consumer<@Nullable Object> rows,
+            @Nullable TriggerData trigger) {
+        caller.cancellation().throwIfCancelled();
+        RoutineDef definition = routine.definition();
+        RoutineDef.Attributes attributes = definition.attributes();
+        if (trigger == null && !session.identity().isAdministrator()) {
+            requireExecute(definition, caller);
+        }
+        int atomic = definition.procedure() && !definition.language().equals(RoutineDef.SQL) ? 0 : 1;
+        depth++;
+        atomicDepth += atomic;
+        try {
+            StackDepth.check(depth);
+            if (!attributes.changesSession()) {
+                return invoke(routine, new Invocation(arguments, caller, rows, trigger));
+            }
+            UserDef owner = attributes.securityDefiner() ? ownerOf(definition, caller) : null;
+            return runAs(owner, attributes.settings(), () -> {
+                StatementContext own = session.executor().newContext(caller.parameters(), caller.cancellation());
+                own.enter(caller, false);
+                own.setView(caller.view());
+                try {
+                    return invoke(routine, new Invocation(arguments, own, rows, trigger));
+                } finally {
+                    own.close();
+                }
+            });
+        } catch (StackOverflowError e) {
+            throw StackDepth.exceeded(); // A deep expression can need more than the checked reserve.
+        } finally {
+            depth--;
+            atomicDepth -= atomic;
+        }
+    }
+
+    /** Runs an action as another user, unless that is null, and with some settings. It cannot end the transaction. */
+    <T extends @Nullable Object> T runAs(@Nullable UserDef user, Map<String, String> settings, Supplier<T> action) {
+        atomicDepth++;
+        try {
+            return user == null
+                    ? session.settings().with(settings, action)
+                    : session.identity().runAs(user, () -> session.settings().with(settings, action));
+        } finally {
+            atomicDepth--;
+        }
+    }
+
+    private void requireExecute(RoutineDef routine, StatementContext caller) {
+        Authorizer user = session.identity().authorizer();
+        if (user.catalog().object(routine.id()) == null) {
+            user = new Authorizer(catalogOf(routine, caller), user.userId());
+        }
+        user.require(ObjectAddress.of(routine), Privilege.EXECUTE);
+    }
+
+    private UserDef ownerOf(RoutineDef routine, StatementContext caller) {
+        AccessControl access = catalogOf(routine, caller).access();
+        return Objects.requireNonNull(
+                access.user(access.acl(ObjectAddress.of(routine)).owner()));
+    }
+
+    /** Returns a catalog with this version of a routine, so that an old body never runs as a newer owner. */
+    private Catalog catalogOf(RoutineDef routine, StatementContext caller) {
+        Catalog latest = session.transaction().latestCatalog();
+        if (Objects.equals(routine, latest.object(routine.id()))) {
+            return latest;
+        }
+        Catalog read = Objects.requireNonNullElseGet(caller.view(), session.transaction()::view)
+                .catalog();
+        if (!routine.equals(read.object(routine.id()))) {
+            throw new TarnException(
+                            ErrorCode.SCHEMA_CHANGED, routine.describe() + " changed after the statement was planned")
+                    .withHint("Run the statement again.");
+        }
+        return read;
+    }
+
+    private @Nullable Object invoke(Routine routine, Invocation call) {
+        Compiled compiled = compile(routine, call.context());
+        for (int i = 0; i < compiled.inputs.size(); i++) {
+            ColumnDef input = compiled.inputs.get(i);
+            if (input.domain() != null) {
+                call.arguments()[i] =
+                        Casts.assign(call.arguments()[i], input.type().unconstrained(), input.type(), input.name());
+            }
+        }
+        boolean returnsVoid = routine.definition().returnsVoid();
+        Consumer<@Nullable Object> rows = call.rows();
+        RowExpr check = compiled.resultCheck;
+        if (rows != null && check != null) {
+            return compiled.body.invoke(new Invocation(
+                    call.arguments(), call.context(), row -> rows.accept(checked(row, check, call.context())), null));
+        }
+        Object result = compiled.body.invoke(call);
+        if (returnsVoid) {
+            return routine.definition().language().equals(RoutineDef.SQL) ? null : "";
+        }
+        return check == null ? result : checked(result, check, call.context());
+    }
+
+    private static @Nullable Object checked(@Nullable Object value, RowExpr check, EvaluationContext context) {
+        check.evaluate(column -> value, context);
+        return value;
+    }
+
+    private Compiled compile(Routine routine, EvaluationContext context) {
+        Catalog catalog = session.transaction().latestCatalog();
+        if (catalog != cachedFor || byIdentity.size() >= MAX_CACHED) {
+            byValue.clear();
+            byIdentity.clear();
+            cachedFor = catalog;
+        }
+        Compiled compiled = byIdentity.get(routine);
+        if (compiled == null) {
+            compiled = byValue.get(routine);
+            if (compiled == null) {
+                Expr check =
+                        DomainBinder.checkColumn(routine.result(), 0, BindContext.of(catalog, session.searchPath()));
+                compiled = new Compiled(
+                        language(routine.definition().language()).compile(routine, context),
+                        routine.inputs(),
+                        check instanceof ColumnRef ? null : new RowExpr(check));
+                byValue.put(routine, compiled);
+            }
+            byIdentity.put(routine, compiled);
+        }
+        return compiled;
+    }
+}
