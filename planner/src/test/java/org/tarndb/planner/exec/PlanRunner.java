@@ -113,6 +113,7 @@ public final class PlanRunner {
         } finally {
             operator.close();
             operator.close();
+            context.closeShared();
         }
         if (context.memory().usedBytes() != 0) {
             throw new AssertionError(context.memory().usedBytes() + " bytes were not released by " + plan.describe());

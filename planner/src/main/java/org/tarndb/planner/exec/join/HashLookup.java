@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.join;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
@@ -8,6 +9,7 @@ import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.RowSpool;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -19,9 +21,10 @@ import org.tarndb.storage.type.SqlType;
  * return such rows too, so a filter must follow it. It keeps the order of the input.
  *
  * <p>The first run only reads the input. Later runs share a hash table, which holds the input as far as any of them has
- * needed it. Rows that do not fit in memory are read again by each run.
+ * needed it. Rows that do not fit in the table go to a spool, which each run scans. Running the input again to find them
+ * would be wrong, because an operator that spills changes its order.
  *
- * @param input a plan that returns the same rows in the same order in each run
+ * @param input a plan that returns the same rows in each run
  * @param columns the key columns
  * @param values the value to find in each key column
  */
@@ -57,10 +60,17 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
         private final Plan input;
         private final ExecutionContext context;
         private final JoinTable table;
+
+        /** The input rows that follow those in the table. */
+        private final RowSpool overflow;
+
         private long runs;
         private @Nullable BatchCursor source;
-        private boolean growing = true;
+        private boolean tableFull;
         private boolean complete;
+
+        /** The input's error, which every later run also gets if it needs more rows. */
+        private @Nullable TarnException failure;
 
         Index(HashLookup plan, ExecutionContext context) {
             List<HashJoin.Key> keys = IntStream.range(0, plan.columns.size())
@@ -72,22 +82,34 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
             this.context = context;
             this.table = new JoinTable(new JoinSpec(JoinKind.INNER, types, input.outputTypes(), keys, null), context);
             table.keepOrder();
+            this.overflow = new RowSpool(input.outputTypes(), context.memory());
             context.onCloseShared(() -> {
                 closeSource();
+                overflow.close();
                 table.clear();
             });
         }
 
-        /** Adds the next input batch to the table. */
+        /** Adds the next input batch to the table or, once that is full, to the overflow. */
         void grow() {
-            growing = false; // An error leaves the source in an unknown state.
-            if (source == null) {
-                source = new BatchCursor(input.open(context));
+            if (failure != null) {
+                throw failure;
             }
-            complete = !source.hasRow();
-            growing = !complete && table.loadBatch(source);
-            if (!growing) {
-                closeSource();
+            try {
+                if (source == null) {
+                    source = new BatchCursor(input.open(context));
+                }
+                if (!source.hasRow()) {
+                    complete = true;
+                    closeSource();
+                } else if (tableFull) {
+                    overflow.addAll(Objects.requireNonNull(source.next()));
+                } else {
+                    tableFull = !table.loadBatch(source);
+                }
+            } catch (TarnException e) {
+                failure = e;
+                throw e;
             }
         }
 
@@ -104,9 +126,7 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
         private final BatchBuilder output;
         private int batchRows = 1;
         private int lastMatch = JoinTable.NONE;
-
-        /** The input rows that follow those in the table, or null until they are needed. */
-        private @Nullable BatchCursor rest;
+        private long nextOverflowRow;
 
         Search(Index index, ColumnVector[] key) {
             this.index = index;
@@ -116,7 +136,7 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
 
         @Override
         public @Nullable Batch next() {
-            while (nextMatch() == JoinTable.NONE && index.growing) {
+            while (nextMatch() == JoinTable.NONE && !index.complete && !index.tableFull) {
                 index.grow();
             }
             ColumnVector[] stored = index.table.rows().columns();
@@ -124,28 +144,24 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
                 output.add(stored, row);
             }
             batchRows = Math.min(4 * batchRows, Batch.CAPACITY);
-            return !output.isEmpty() ? output.build() : index.complete ? null : readRest();
+            return output.isEmpty() ? readOverflow() : output.build();
         }
 
         private int nextMatch() {
             return lastMatch == JoinTable.NONE ? index.table.first(key, 0) : index.table.next(lastMatch);
         }
 
-        private @Nullable Batch readRest() {
-            if (rest == null) {
-                rest = new BatchCursor(index.input.open(index.context));
-                for (int skip = index.table.rows().size(); skip > 0 && rest.hasRow(); skip--) {
-                    rest.advance();
-                }
+        private @Nullable Batch readOverflow() {
+            index.context.cancellation().throwIfCancelled();
+            if (nextOverflowRow == index.overflow.size() && !index.complete) {
+                index.grow();
             }
-            return rest.next();
+            Batch batch = index.overflow.read(nextOverflowRow);
+            nextOverflowRow += batch == null ? 0 : batch.size();
+            return batch;
         }
 
         @Override
-        public void close() {
-            if (rest != null) {
-                rest.close();
-            }
-        }
+        public void close() {}
     }
 }

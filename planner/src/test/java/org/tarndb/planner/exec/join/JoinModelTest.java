@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Filter;
+import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.exec.TestRows;
@@ -19,6 +22,7 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Function;
@@ -223,6 +227,39 @@ class JoinModelTest {
                     PlanRunner.sorted(PlanRunner.run(plan)),
                     kind + ", seed " + seed);
         }
+    }
+
+    /** A hash join or an aggregation changes its order when it spills, which depends on other statements. */
+    @Test
+    void hashLookupToleratesInputWhoseOrderChanges() {
+        Random random = new Random(1);
+        TestRows left = rows(random, LEFT, 20);
+        TestRows right = rows(random, RIGHT, 300);
+        Plan shuffled = new Plan.Unary() {
+            @Override
+            public Plan input() {
+                return right;
+            }
+
+            @Override
+            public String describe() {
+                return "Shuffle";
+            }
+
+            @Override
+            public Operator createOperator(ExecutionContext context) {
+                List<@Nullable Object[]> rows = new ArrayList<>(right.rows());
+                Collections.shuffle(rows, random);
+                return new TestRows(RIGHT, rows, 50, true).open(context);
+            }
+        };
+        Expr outer = new CorrelationRef(7, 0, LEFT.get(0), true);
+        Plan lookup = new HashLookup(shuffled, List.of(0), List.of(ExprCompiler.compile(outer)), 1);
+        Expr equal = Call.of(Intrinsic.EQUAL, SqlType.BOOLEAN, new ColumnRef(0, RIGHT.get(0), true), outer);
+        Plan plan = new Correlate(left, Filter.of(lookup, equal, 1), JoinKind.INNER, 7, 1);
+        assertEquals(
+                PlanRunner.sorted(model(left, right, JoinKind.INNER, Keys.ONE, false)),
+                PlanRunner.sorted(PlanRunner.run(plan)));
     }
 
     @Test
