@@ -165,3 +165,7 @@ SELECT id FROM t WHERE id = 1 OR id IN (SELECT nullif(a, 101) - 100 FROM t WHERE
 --> 1
 --> 2
 --> 3
+
+-- The subquery never runs, because the first operand accepts every row.
+SELECT count(*) FROM t WHERE id > -1000000 OR id IN (SELECT 1 / (id - 7) FROM t);
+--> 504

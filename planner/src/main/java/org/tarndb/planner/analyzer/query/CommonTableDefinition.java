@@ -28,7 +28,6 @@ import org.tarndb.planner.exec.setop.WorkTableScan;
 import org.tarndb.planner.exec.subquery.CteScan;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -143,8 +142,7 @@ final class CommonTableDefinition {
 
     /** Returns whether repeating the query costs little more than storing its rows. Each reader can then use an index. */
     private boolean isCheap() {
-        return Rels.isSingleTable(rel())
-                && !Rels.contains(rel(), part -> Exprs.usesColumns(part) && Rels.canFail(part));
+        return Rels.isSingleTable(rel()) && !Rels.canFailForSomeRows(rel());
     }
 
     /** Returns the rows for a reference in FROM. */

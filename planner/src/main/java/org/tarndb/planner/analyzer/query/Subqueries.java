@@ -158,7 +158,8 @@ final class Subqueries {
 
     /**
      * Rewrites {@code a = x OR b IN (SELECT ...)} as a union, in which each branch rejects the rows of the earlier ones.
-     * Returns null unless every operand can use an index.
+     * Returns null unless every operand can use an index. A join may run its subquery even if the earlier operands accept
+     * all rows, so only the first operand's subquery may be able to fail.
      */
     private @Nullable RelNode union(RelNode input, Expr conjunct) {
         // Copying an input that has been copied before could make the query grow exponentially.
@@ -167,6 +168,9 @@ final class Subqueries {
                 || Exprs.isVolatile(or)
                 || !Rels.isRepeatable(input)
                 || Rels.hasUnion(input)) {
+            return null;
+        }
+        if (or.operands().stream().skip(1).anyMatch(this::hasFailingSubquery)) {
             return null;
         }
         RowEstimator estimator = new RowEstimator(compilation.newStatistics());
@@ -184,6 +188,11 @@ final class Subqueries {
             remaining = Rels.filter(remaining, Call.of(Intrinsic.IS_NOT_TRUE, SqlType.BOOLEAN, operand));
         }
         return LogicalUnion.create(branches, true);
+    }
+
+    private boolean hasFailingSubquery(Expr expr) {
+        return Exprs.contains(
+                expr, part -> part instanceof Subquery subquery && Rels.canFailForSomeRows(definition(subquery).rel));
     }
 
     /** Returns whether a condition restricts an indexed column to constants or to the rows of a subquery. */

@@ -237,7 +237,7 @@ public final class Decorrelator {
                 Rels.aggregate(input.rel, keys, calls),
                 overJoin(Logical.and(input.conditions), keys::indexOf),
                 JoinRelType.LEFT);
-        if (calls.stream().anyMatch(Decorrelator::canFail) || Rels.contains(input.rel, Decorrelator::canFail)) {
+        if (calls.stream().anyMatch(Decorrelator::canFail) || Rels.canFailForSomeRows(input.rel)) {
             List<Expr> group = new ArrayList<>();
             keys.forEach(key -> group.add(Literal.ofNull(Rels.types(input.rel).get(key))));
             group.addAll(Rels.columns(aggregate));
@@ -262,11 +262,6 @@ public final class Decorrelator {
             case SUM, AVG -> !call.type().kind().isInteger() && call.type().kind() != TypeKind.DECIMAL;
             default -> true;
         };
-    }
-
-    /** Returns whether one node of an expression might fail for some rows but not for others. */
-    private static boolean canFail(Expr node) {
-        return Exprs.usesColumns(node) && Rels.nodeCanFail(node);
     }
 
     /** Returns whether a condition selects one group of a column. */

@@ -68,6 +68,8 @@ import org.tarndb.storage.type.TypeKind;
  * use.
  */
 public final class Rels {
+    private static final Set<String> LIKE_OPERATORS = Set.of("~~", "~~*", "!~~", "!~~*");
+
     /** Simplification is disabled because it would evaluate expressions by Calcite's rules. */
     static final RelBuilderFactory FACTORY = RelBuilder.proto(Contexts.of(
             RelBuilder.Config.DEFAULT
@@ -292,7 +294,12 @@ public final class Rels {
         return Exprs.contains(expr, Rels::nodeCanFail);
     }
 
-    static boolean nodeCanFail(Expr node) {
+    /** Returns whether an expression in a relation might raise an error for some rows but not for others. */
+    public static boolean canFailForSomeRows(RelNode rel) {
+        return contains(rel, node -> nodeCanFail(node) && Exprs.usesColumns(node));
+    }
+
+    private static boolean nodeCanFail(Expr node) {
         if (node instanceof CastExpr cast) {
             return !cast.preservesValues();
         }
@@ -302,7 +309,7 @@ public final class Rels {
                     || (node instanceof AnyElement any && !any.isEquality());
         }
         if (!(call.function() instanceof Intrinsic operator)) {
-            return !(call.function().sqlName().matches("!?~~\\*?")
+            return !(LIKE_OPERATORS.contains(call.function().sqlName())
                     && call.arguments().get(1) instanceof Literal);
         }
         // Exact arithmetic overflows only beyond 131,072 digits.
