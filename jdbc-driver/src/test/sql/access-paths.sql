@@ -169,3 +169,20 @@ SELECT id FROM t WHERE id = 1 OR id IN (SELECT nullif(a, 101) - 100 FROM t WHERE
 -- The subquery never runs, because the first operand accepts every row.
 SELECT count(*) FROM t WHERE id > -1000000 OR id IN (SELECT 1 / (id - 7) FROM t);
 --> 504
+
+-- The index and the table start with different rows, and all operands of an OR must see the same ones.
+CREATE TABLE wide (id int PRIMARY KEY, a int, b int, pad text);
+
+INSERT INTO wide SELECT g, -g, g, repeat('x', 1000) FROM generate_series(1, 300) g;
+--> COUNT 300
+
+CREATE INDEX ON wide (a);
+
+CREATE INDEX ON wide (b);
+
+SELECT count(*) FROM (SELECT a, b FROM wide LIMIT 10) s WHERE a < -150 OR b IN (SELECT id FROM wide WHERE id <= 150);
+--> 10
+
+SELECT count(*) FROM (SELECT DISTINCT ON (id % 2) a, b FROM wide) s
+    WHERE a < -150 OR b IN (SELECT id FROM wide WHERE id <= 150);
+--> 2

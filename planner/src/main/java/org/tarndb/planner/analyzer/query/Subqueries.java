@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -158,19 +159,14 @@ final class Subqueries {
 
     /**
      * Rewrites {@code a = x OR b IN (SELECT ...)} as a union, in which each branch rejects the rows of the earlier ones.
-     * Returns null unless every operand can use an index. A join may run its subquery even if the earlier operands accept
-     * all rows, so only the first operand's subquery may be able to fail.
+     * Returns null unless every operand can use an index and the result stays the same.
      */
     private @Nullable RelNode union(RelNode input, Expr conjunct) {
         // Copying an input that has been copied before could make the query grow exponentially.
         if (!(conjunct instanceof Logical or)
                 || or.operands().size() > MAX_BRANCHES
-                || Exprs.isVolatile(or)
-                || !Rels.isRepeatable(input)
-                || Rels.hasUnion(input)) {
-            return null;
-        }
-        if (or.operands().stream().skip(1).anyMatch(this::hasFailingSubquery)) {
+                || Rels.hasUnion(input)
+                || !canSplit(input, or)) {
             return null;
         }
         RowEstimator estimator = new RowEstimator(compilation.newStatistics());
@@ -190,9 +186,23 @@ final class Subqueries {
         return LogicalUnion.create(branches, true);
     }
 
-    private boolean hasFailingSubquery(Expr expr) {
-        return Exprs.contains(
-                expr, part -> part instanceof Subquery subquery && Rels.canFailForSomeRows(definition(subquery).rel));
+    /** Returns whether a separate branch for each operand of an OR would produce the same rows and errors. */
+    private boolean canSplit(RelNode input, Logical or) {
+        List<Expr> operands = or.operands();
+        // The input and all operands but the last are planned several times.
+        boolean copiesAgree = Rels.isRepeatable(input)
+                && !Rels.dependsOnInputOrder(input)
+                && !anySubquery(operands.subList(0, operands.size() - 1), Rels::dependsOnInputOrder);
+        // A join may run its subquery even if the earlier operands accept all rows.
+        return copiesAgree
+                && !Exprs.isVolatile(or)
+                && !anySubquery(operands.subList(1, operands.size()), Rels::canFailForSomeRows);
+    }
+
+    private boolean anySubquery(List<Expr> exprs, Predicate<RelNode> test) {
+        return exprs.stream()
+                .anyMatch(expr -> Exprs.contains(
+                        expr, part -> part instanceof Subquery subquery && test.test(definition(subquery).rel)));
     }
 
     /** Returns whether a condition restricts an indexed column to constants or to the rows of a subquery. */

@@ -58,6 +58,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -69,6 +70,8 @@ import org.tarndb.storage.type.TypeKind;
  */
 public final class Rels {
     private static final Set<String> LIKE_OPERATORS = Set.of("~~", "~~*", "!~~", "!~~*");
+    private static final Set<AggregateFunction> ORDER_INDEPENDENT =
+            Set.of(AggregateFunction.COUNT_STAR, AggregateFunction.COUNT, AggregateFunction.MIN, AggregateFunction.MAX);
 
     /** Simplification is disabled because it would evaluate expressions by Calcite's rules. */
     static final RelBuilderFactory FACTORY = RelBuilder.proto(Contexts.of(
@@ -287,6 +290,17 @@ public final class Rels {
         return view == null
                 ? scan.getTable().unwrap(CatalogTable.class) != null
                 : !view.keys().isEmpty();
+    }
+
+    /** Returns whether two plans for a relation might return different rows, as for a limit without a unique order. */
+    public static boolean dependsOnInputOrder(RelNode rel) {
+        boolean depends = rel instanceof LogicalAggregate aggregate
+                ? !OpaqueAggregate.calls(aggregate).stream()
+                        .allMatch(call -> ORDER_INDEPENDENT.contains(call.function()))
+                : rel instanceof LogicalSort sort
+                        ? sort.offset != null || sort.fetch != null
+                        : rel instanceof OperatorRel && !rel.getInputs().isEmpty();
+        return depends || rel.getInputs().stream().anyMatch(Rels::dependsOnInputOrder);
     }
 
     /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
