@@ -20,7 +20,7 @@ import org.tarndb.storage.type.SqlType;
 
 /**
  * A relational node with exactly one implementation, such as a window, a row lock or a recursive union. By default no rule
- * moves anything across it, and it keeps all columns of its inputs. The {@code with} methods relax this.
+ * moves anything across it, and it keeps all columns of its inputs. The {@code with} methods declare exceptions.
  */
 public final class OperatorRel extends AbstractRelNode {
     private final List<RelNode> inputs;
@@ -123,7 +123,7 @@ public final class OperatorRel extends AbstractRelNode {
     }
 
     /** Returns a copy that locks rows, or whose rows depend on more than its inputs and expressions. */
-    public OperatorRel withoutRepeats() {
+    public OperatorRel asNonRepeatable() {
         OperatorRel copy = copy(getTraitSet(), inputs);
         copy.repeatable = false;
         return copy;

@@ -32,8 +32,8 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * The planner for joins. It compares hash joins and lookup (index nested loop) joins in both directions, and considers a plain
- * nested loop if there is no equality. A correlated join is compared with its decorrelated equivalent.
+ * The planner for joins. It compares hash joins and lookup (index nested loop) joins in both directions, and considers
+ * a plain nested loop if there is no equality. A correlated join is compared with its decorrelated equivalent.
  */
 final class JoinPlanner {
     /** The cost below which a plan is not worth improving by a lookup into a join, a view or a subquery. */

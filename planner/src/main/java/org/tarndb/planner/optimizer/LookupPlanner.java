@@ -49,7 +49,7 @@ final class LookupPlanner {
     /** The correlation variable through which each inner input reads the outer row. */
     private final Map<RelNode, Integer> variables = new IdentityHashMap<>();
 
-    /** Equal requests get the same node, so that it is planned once. */
+    /** The filtered relations. Equal searches share one node, so that it is planned once. */
     private final Map<Search, RelNode> searches = new HashMap<>();
 
     private final Map<Join, List<RelNode>> restrictedInputs = new IdentityHashMap<>();
@@ -194,7 +194,7 @@ final class LookupPlanner {
                 required);
     }
 
-    /** Records a condition that compares a column with an outer value. A join has its own hash table. */
+    /** Adds a key if a condition equates a column with an outer value that does not belong to a lookup join. */
     private void addKey(Expr condition, List<Integer> columns, List<Expr> values) {
         if (condition instanceof Call call && call.function() == Intrinsic.EQUAL) {
             for (int side = 0; side < 2; side++) {

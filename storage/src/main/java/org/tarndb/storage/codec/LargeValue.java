@@ -80,7 +80,7 @@ public final class LargeValue {
         return bytes != null;
     }
 
-    /** Returns this value with the bytes found under its key, or null if they are missing or not its own. */
+    /** Returns this value with the bytes found under its key, or null if they are missing or do not match. */
     public @Nullable LargeValue attach(byte @Nullable [] stored) {
         return stored != null && stored.length == sizeBytes() && Crc32c.of(stored, 0, stored.length) == checksum()
                 ? new LargeValue(reference, stored, 0)

@@ -54,7 +54,7 @@ final class RowFormat implements RowReader {
 
     private static final byte[] EMPTY = new byte[0];
 
-    /** The bytes of a variable-width value, which {@link #encode} takes over without decoding them. */
+    /** The bytes of a variable-width value, which {@link #encode} copies without decoding them. */
     @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
     private record Encoded(byte[] bytes) {}
 

@@ -293,8 +293,8 @@ public final class RowLayout implements RowReader {
     }
 
     /**
-     * Returns a row's values for {@link #encode} of another layout with the same number of columns. They are good for
-     * nothing else, because a variable-width value that keeps its type is not decoded.
+     * Returns a row's values for {@link #encode} of another layout with the same number of columns. They have no other
+     * use, because a variable-width value that keeps its type is not decoded.
      */
     public @Nullable Object[] valuesToCopy(byte[] row, RowLayout target) {
         OldSchemaReader old = schemaId(row) == schemaId ? null : oldSchemaReader(row);

@@ -12,7 +12,7 @@ import org.tarndb.storage.tree.KeyRange;
 public final class DeadData {
     private static final int MAX_SAMPLES = 64;
 
-    /** About the size of a compressed block, all of whose samples are the same. */
+    /** About the size of a compressed block. Closer samples would find the same key. */
     private static final int BYTES_PER_SAMPLE = 2 << 10;
 
     private interface Measure {

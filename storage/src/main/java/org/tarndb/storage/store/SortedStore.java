@@ -50,8 +50,8 @@ public final class SortedStore {
     }
 
     /**
-     * Returns a view whose lookups, cursors and differences pass each value through a function. The view must not be
-     * edited or stored. Like a cursor, it retains the current memtable.
+     * Returns a view in which {@link #get}, cursors and differences pass each value through a function. The view must not
+     * be edited or stored. Like a cursor, it retains the current memtable.
      */
     public SortedStore mapped(UnaryOperator<byte[]> function) {
         return new SortedStore(representation, size, function);

@@ -209,8 +209,8 @@ public final class CommitPipeline implements Journal.Listener {
     /**
      * Prepares changes that were checked against the foreign keys of {@code checkedCatalog}.
      *
-     * @throws ConcurrentRegistrations.MissedException if the tip enforces additional foreign keys on the changed tables; nothing
-     *     is prepared
+     * @throws ConcurrentRegistrations.MissedException if the tip enforces additional foreign keys on the changed
+     *     tables; nothing is prepared
      */
     public PendingCommit prepare(
             Changes changes,

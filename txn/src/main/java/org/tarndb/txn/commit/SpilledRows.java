@@ -30,8 +30,9 @@ import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.view.WriteSet;
 
 /**
- * The spilled changes to one table, converted to layers of runs for the rows, their large values and each index. The changed rows
- * are locked, so the layers apply to any later version that has the same indexes and build cursors. Not thread-safe.
+ * The spilled changes to one table, converted to layers of runs for the rows, their large values and each index. The
+ * changed rows are locked, so the layers apply to any later version that has the same indexes and build cursors. Not
+ * thread-safe.
  */
 final class SpilledRows {
     /** The maximum number of concurrently changed rows whose unique keys are checked under the latch. */

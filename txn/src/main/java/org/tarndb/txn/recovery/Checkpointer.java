@@ -102,7 +102,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     /** Whether there have been commits since the last search for dead data. */
     private volatile boolean searchDue = true;
 
-    /** Whether the thread was woken for more than setting its timer. */
+    /** Whether the thread has work to do. Otherwise a wake-up only starts its timer. */
     private volatile boolean workDue;
 
     private volatile Signal wake = new Signal();

@@ -17,7 +17,7 @@ import org.tarndb.txn.commit.CommitPipeline;
 public final class InlineMaintenance implements MaintenanceScheduler {
     private static final System.Logger LOGGER = System.getLogger(InlineMaintenance.class.getName());
 
-    /** A commit of this size pays for a search for dead data. */
+    /** The commit size from which a search for dead data follows. */
     private static final long LARGE_COMMIT_BYTES = 1 << 20;
 
     private final Waits waits;

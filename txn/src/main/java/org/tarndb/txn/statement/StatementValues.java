@@ -33,7 +33,7 @@ public final class StatementValues {
         this.statement = statement;
     }
 
-    /** Returns the large values that belong to {@link RunningStatement#rowIn}. */
+    /** Returns the large values of the rows that {@link RunningStatement#rowIn} finds in a version. */
     public LargeValues in(DatabaseVersion version, TableDef table) {
         return statement.changes().writeSet().baseIn(version, table.id()).largeValues();
     }

@@ -36,8 +36,9 @@ import org.tarndb.storage.type.TypeKind;
 
 /**
  * A common table expression. Its query is analyzed once. As in PostgreSQL, it is inlined if it is read once and has no
- * side effects. Otherwise it is materialized, unless it only selects rows and columns of a table. Materialized rows last for the whole execution, so one that
- * depends on an outer row or a work table is inlined, or, if it has side effects, discarded for each outer row.
+ * side effects. Otherwise it is materialized, unless it only selects rows and columns of a table. Materialized rows
+ * last for the whole execution, so one that depends on an outer row or a work table is inlined, or, if it has side
+ * effects, discarded for each outer row.
  */
 final class CommonTableDefinition {
     private static final double WORK_TABLE_ROWS = 10;
@@ -112,7 +113,7 @@ final class CommonTableDefinition {
                                 expressions,
                                 true,
                                 plans -> new CteScan.Scope(plans.get(0), subPlans))
-                        .withoutRepeats(),
+                        .asNonRepeatable(),
                 query.columns());
     }
 
@@ -271,7 +272,7 @@ final class CommonTableDefinition {
         int id = compilation.newWorkTableId();
         workTable = AnalyzedQuery.of(
                 OperatorRel.leaf(compilation.cluster(), new WorkTableScan(id, types, WORK_TABLE_ROWS), List.of())
-                        .withoutRepeats(),
+                        .asNonRepeatable(),
                 columns);
         AnalyzedQuery step = new QueryAnalyzer(inner.withRecursionBarrier(null)).analyze(union.right());
         AnalyzedQuery combined = new QueryAnalyzer(inner).combine(union, List.of(seed, step));

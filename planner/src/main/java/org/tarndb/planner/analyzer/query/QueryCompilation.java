@@ -199,7 +199,7 @@ public final class QueryCompilation implements QueryPlanner {
                 List.of(),
                 false,
                 inputs -> new CteScan(plan(table.subPlan(), table.rel())));
-        scan = table.isCorrelated() ? scan.withoutRepeats() : scan;
+        scan = table.isCorrelated() ? scan.asNonRepeatable() : scan;
         commonTableScans.put(scan, table);
         return scan;
     }

@@ -133,7 +133,7 @@ final class ResultClauses {
             environment.compilation().planRecheck(locks.recheck());
             rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks))
                     .withPartition(ImmutableBitSet.range(input.size()))
-                    .withoutRepeats();
+                    .asNonRepeatable();
         }
         return sortAndLimit(new AnalyzedQuery(rel, columns), keys, !distinctOn.isEmpty() || locks != null);
     }

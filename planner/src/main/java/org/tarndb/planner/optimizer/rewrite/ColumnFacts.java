@@ -38,11 +38,11 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The derivation of what holds for the columns of a relation: unique keys and comparisons with constants. Calcite's
+ * An analysis that derives the unique keys of a relation, and the constant bounds of its columns. Calcite's
  * metadata is not used, because it assumes that equality is transitive across types and that no condition can fail.
  */
 public final class ColumnFacts {
-    /** A join can ask its inputs several questions, so the search is cut off. It then proves less. */
+    /** The limit on visited nodes, because each join visits its inputs several times. Reaching it only loses facts. */
     private static final int MAX_STEPS = 256;
 
     private static final Set<Object> COMPARISONS = Set.of(
@@ -201,7 +201,8 @@ public final class ColumnFacts {
     }
 
     /**
-     * Returns comparisons with constants that are TRUE for a column in all rows, cannot fail, and hold for any equal value.
+     * Returns comparisons with constants that are TRUE for a column in all rows, cannot fail, and hold for any equal
+     * value.
      *
      * @param operand the expression that replaces the column in the results
      */

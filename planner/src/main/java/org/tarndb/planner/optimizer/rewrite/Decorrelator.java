@@ -36,8 +36,8 @@ import org.tarndb.storage.type.TypeKind;
  * A rewrite of correlated joins to ordinary joins.
  *
  * <p>It applies when the correlation variable is used only in conditions, with nothing above them but projections, joins
- * that do not extend them with NULLs, and at most one aggregate without GROUP BY. The conditions become the join condition, and the aggregate is grouped by the
- * columns that they compare:
+ * that do not extend them with NULLs, and at most one aggregate without GROUP BY. The conditions become the join
+ * condition, and the aggregate is grouped by the columns that they compare:
  *
  * <pre>
  * Correlate INNER                          Project  ..., COALESCE(n, 0)

@@ -160,7 +160,7 @@ public final class JoinOrder {
             if (rel instanceof Filter filter) {
                 List<Integer> fields = add(filter.getInput());
                 for (RexNode conjunct : RelOptUtil.conjunctions(Rels.remapFields(filter.getCondition(), fields::get))) {
-                    addConjunct(conjunct, inputsOf(conjunct) | guards(conjunct, before));
+                    addConjunct(conjunct, inputsOf(conjunct) | precedingInputs(conjunct, before));
                 }
                 return fields;
             }
@@ -189,13 +189,13 @@ public final class JoinOrder {
                     new Dependency(
                             swap ? JoinRelType.LEFT : join.getJoinType(),
                             condition,
-                            inputsOf(condition) | guards(condition, before),
+                            inputsOf(condition) | precedingInputs(condition, before),
                             leftRows > 0 ? estimator.rows(join) / leftRows : 1));
             return join.getJoinType().projectsRight() ? fields : leftFields;
         }
 
-        /** Returns the inputs below a condition if it can fail, so that it is not evaluated for rows that they reject. */
-        private long guards(RexNode condition, long before) {
+        /** Returns the inputs that must be joined before a condition: all those below it if it can fail, else none. */
+        private long precedingInputs(RexNode condition, long before) {
             return Rels.canFail(Rexes.toExpr(condition)) ? allInputs() & ~before : 0;
         }
 

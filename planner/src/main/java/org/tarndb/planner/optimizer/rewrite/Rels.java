@@ -277,7 +277,10 @@ public final class Rels {
                 && rel.getInputs().stream().allMatch(Rels::isRepeatable);
     }
 
-    /** Returns whether a relation only filters and projects one table or system view with keys, without volatile expressions. */
+    /**
+     * Returns whether a relation only filters and projects one table or system view with keys, without volatile
+     * expressions.
+     */
     public static boolean isSingleTable(RelNode rel) {
         RelNode node = rel;
         while ((node instanceof LogicalFilter || node instanceof LogicalProject) && !isVolatile(node)) {
