@@ -203,7 +203,7 @@ rename
     ;
 
 comment
-    : COMMENT ON (objectType | COLUMN | CONSTRAINT identifier ON DOMAIN?) qualifiedName IS (STRING | NULL_)
+    : COMMENT ON (objectType | COLUMN | CONSTRAINT identifier ON DOMAIN? | TRIGGER identifier ON) qualifiedName IS (STRING | NULL_)
     ;
 
 objectType
@@ -242,10 +242,46 @@ alterTableAction
     | ALTER COLUMN? identifier DROP (IDENTITY | EXPRESSION) ifExists? # dropGeneration
     | ALTER COLUMN? identifier SET EXPRESSION AS expression       # setExpression
     | VALIDATE CONSTRAINT identifier                              # validateConstraint
+    | ALTER CONSTRAINT identifier deferrability? ENFORCED?        # alterConstraint
+    | ((ENABLE | DISABLE) TRIGGER (identifier | ALL | USER)
+        | ENABLE (REPLICA | ALWAYS) TRIGGER identifier)           # setTriggerMode
     | SET optionList                                              # setOptions
     | RESET identifierList                                        # resetOptions
     | RENAME CONSTRAINT identifier TO identifier                  # renameConstraint
     | RENAME COLUMN? identifier TO identifier                     # renameColumn
+    ;
+
+createTrigger
+    : CREATE (OR REPLACE)? CONSTRAINT? TRIGGER identifier timing=(BEFORE | AFTER | INSTEAD) OF?
+        triggerEvent (OR triggerEvent)* ON table=qualifiedName (FROM referenced=qualifiedName)? deferrability?
+        (REFERENCING transitionTable+)? (FOR EACH? (ROW | STATEMENT))? (WHEN LPAREN expression RPAREN)?
+        EXECUTE (FUNCTION | PROCEDURE) function=qualifiedName LPAREN (triggerArgument (COMMA triggerArgument)*)? RPAREN
+    ;
+
+triggerEvent
+    : INSERT
+    | DELETE
+    | UPDATE (OF identifier (COMMA identifier)*)?
+    | TRUNCATE
+    ;
+
+// The first word is OLD or NEW.
+transitionTable
+    : identifier (TABLE | ROW) AS? identifier
+    ;
+
+triggerArgument
+    : STRING
+    | EXACT_NUMBER
+    | label
+    ;
+
+dropTrigger
+    : DROP TRIGGER ifExists? identifier ON qualifiedName dropBehavior?
+    ;
+
+renameTrigger
+    : ALTER TRIGGER identifier ON qualifiedName RENAME TO identifier
     ;
 
 createIndex

@@ -20,12 +20,12 @@ final class UnsupportedFeatures {
             "(ACCESS METHOD|AGGREGATE|CAST|COLLATION|CONVERSION|DATABASE|DEFAULT PRIVILEGES|EVENT TRIGGER"
                     + "|EXTENSION|FOREIGN DATA WRAPPER|FOREIGN TABLE|GROUP|LANGUAGE|LARGE OBJECT"
                     + "|MATERIALIZED VIEW|OPERATOR|POLICY|RULE|SERVER|STATISTICS"
-                    + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|TRIGGER|USER MAPPING)";
+                    + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|USER MAPPING)";
 
     /** Patterns for the start of a statement. */
     private static final List<Feature> STATEMENTS = List.of(
             new Feature(
-                    "(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:CONSTRAINT |TRUSTED |PROCEDURAL )*" + OBJECTS,
+                    "(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:TRUSTED |PROCEDURAL )*" + OBJECTS,
                     "$1 $2"),
             new Feature("(CLUSTER|LISTEN|LOAD)", "$1"),
             new Feature("DECLARE \\S+ (?:\\w+SENSITIVE )?(SCROLL|BINARY)", "a $1 cursor"),
@@ -47,13 +47,13 @@ final class UnsupportedFeatures {
             new Feature("TABLE \\S+ (\\. \\S+ )?\\( \\)", "a table without columns"),
             new Feature("WITH \\( (FILLFACTOR|AUTOVACUUM_\\w+)", "storage parameter $1 in this clause"),
             new Feature("STORAGE (PLAIN|EXTERNAL|EXTENDED|MAIN)|COMPRESSION (PGLZ|LZ4)", "a column storage option"),
-            new Feature("(NOT ENFORCED|USING HEAP|ALTER CONSTRAINT|USING INDEX|AUTHORIZATION)", "$1"),
+            new Feature("(NOT ENFORCED|USING HEAP|USING INDEX|AUTHORIZATION)", "$1"),
             new Feature("(SET (?:STATISTICS|STORAGE|COMPRESSION|LOGGED|UNLOGGED)|RECURSIVE VIEW)", "$1"),
             new Feature("\\) INCLUDE \\(", "INCLUDE in a constraint"),
             new Feature("DELETE SET (NULL|DEFAULT) \\(", "a column list for SET $1"),
             new Feature("EXCLUDE (USING|\\()", "an exclusion constraint"),
             new Feature("(ENABLE|DISABLE|FORCE|NO FORCE) ROW LEVEL SECURITY", "row-level security"),
-            new Feature("((?:ENABLE|DISABLE) (?:TRIGGER|RULE)|OWNER TO|REPLICA IDENTITY|CLUSTER ON|TABLESPACE)", "$1"),
+            new Feature("((?:ENABLE|DISABLE)(?: REPLICA| ALWAYS)? RULE|OWNER TO|REPLICA IDENTITY|CLUSTER ON|TABLESPACE)", "$1"),
             new Feature("(TABLESAMPLE|SYSTEM_USER|COLLATION FOR|WHERE CURRENT OF|WITHOUT OVERLAPS)", "$1"),
             new Feature("(SEARCH) (DEPTH|BREADTH) FIRST", "the SEARCH clause"),
             new Feature("CYCLE (\\S+ )+SET", "the CYCLE clause"),

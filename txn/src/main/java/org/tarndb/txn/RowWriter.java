@@ -1,5 +1,8 @@
 package org.tarndb.txn;
 
+import org.tarndb.txn.trigger.StatementTriggers;
+import org.tarndb.storage.catalog.Deferral;
+import org.tarndb.txn.trigger.DeferredTriggers;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -69,7 +72,10 @@ public final class RowWriter {
     /** Created on the first write that involves a foreign key. */
     private @Nullable ForeignKeyEnforcer foreignKeys;
 
-    private RowCheck rowCheck = RowCheck.NONE;
+    /** Created when the statement meets a relation with triggers. */
+private @Nullable StatementTriggers triggers;
+
+private RowCheck rowCheck = RowCheck.NONE;
     /** The table that {@link #rowCheck} was compiled for. */
     private @Nullable TableDef checkedTable;
 
@@ -129,6 +135,14 @@ public final class RowWriter {
             endBulkInsert();
             uniqueChecks.run();
         }
+    }
+
+    /** Returns the statement's triggers. A caller that writes to a table with triggers must fire them. */
+    public StatementTriggers triggers() {
+        if (triggers == null) {
+            triggers = new StatementTriggers(statement);
+        }
+        return triggers;
     }
 
     UniqueChecks uniqueChecks() {
@@ -278,7 +292,7 @@ public final class RowWriter {
     }
 
     /** Replaces a locked row, first strengthening the lock if a key changes. */
-    void upgradeAndUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+    public void upgradeAndUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
         if (changesKeys(statement.currentTable(table), oldRow, newRow)) {
             statement.lockKey(table, LockKey.row(table.id(), key), LockMode.KEY_WRITE);
         }
@@ -541,6 +555,12 @@ public final class RowWriter {
             if (Arrays.equals(oldKey, newKey)) {
                 continue;
             }
+            if (!index.index().isAlwaysUnique()) {
+                if (newKey != null) {
+                    uniqueChecks.addDeferrable(index, newKey, rowKey);
+                }
+                continue;
+            }
             long indexId = index.index().id();
             if (oldKey != null) {
                 statement.lockKey(table, LockKey.uniqueKey(indexId, oldKey), LockMode.EXCLUSIVE);
@@ -577,7 +597,7 @@ public final class RowWriter {
         return enforcer;
     }
 
-    /** Completes primary key updates, runs referential actions, and checks the immediate constraints. */
+    /** Completes primary key updates, runs referential actions, checks the immediate constraints, and fires triggers. */
     void finish() {
         endBulkInsert();
         reinsertMovedRows();
@@ -585,9 +605,16 @@ public final class RowWriter {
         while (keys != null && keys.runActions()) {
             reinsertMovedRows();
         }
-        uniqueChecks.run();
+        uniqueChecks.runAll();
         if (keys != null) {
             keys.check();
+        }
+        if (triggers != null) {
+            triggers.runSteps(() -> {
+                reinsertMovedRows();
+                uniqueChecks.run();
+            });
+            uniqueChecks.runAll();
         }
     }
 
@@ -612,8 +639,13 @@ public final class RowWriter {
     }
 
     /** Checks the whole write set against the selected foreign keys. */
-    void checkConstraints(Predicate<ForeignKeyDef> filter) {
+    void checkForeignKeys(Predicate<ForeignKeyDef> filter) {
         foreignKeys().checkAll(filter);
+    }
+
+    /** Runs the deferred checks of a foreign key now. */
+    public void checkIfDeferred(ForeignKeyDef key) {
+        checkForeignKeys(other -> other.id() == key.id() && transaction.constraintModes().isDeferred(key));
     }
 
     /** Evaluates a job's volatile defaults for the rows that were written before the job was registered. */
@@ -640,19 +672,24 @@ public final class RowWriter {
     }
 
     /**
-     * Executes SET CONSTRAINTS. Constraints that become immediate are checked now.
+     * Executes SET CONSTRAINTS. Constraints that become immediate are checked now, and their triggers fire.
      *
-     * @param keys deferrable foreign keys, or null for all
+     * @param keys deferrable constraints, or null for all
      */
-    public void setConstraints(@Nullable List<ForeignKeyDef> keys, boolean deferred) {
+    public void setConstraints(@Nullable List<Deferral.Constraint> keys, boolean deferred) {
         ConstraintModes before = transaction.constraintModes();
         ConstraintModes after = keys == null
                 ? before.withAll(deferred, transaction.changes())
                 : before.with(keys, deferred, transaction.changes());
         if (!deferred) {
-            checkConstraints(key -> before.isDeferred(key) && !after.isDeferred(key));
+            Predicate<Deferral.Constraint> due = key -> before.isDeferred(key) && !after.isDeferred(key);
+            uniqueChecks.checkWriteSet(index -> due.test(index.index()) && !UniqueChecks.isDeferred(index, after));
+            checkForeignKeys(due::test);
         }
         transaction.setConstraintModes(after);
+        if (!deferred) {
+            new DeferredTriggers(statement).fire(trigger -> !after.isDeferred(trigger));
+        }
     }
 
     /** Applies the row changes of referential actions. */
@@ -684,6 +721,11 @@ public final class RowWriter {
         @Override
         public void update(TableDef table, byte[] key, byte[] row, byte[] newRow) {
             upgradeAndUpdate(table, key, row, newRow);
+        }
+
+        @Override
+        public @Nullable StatementTriggers triggers(boolean create) {
+            return create ? RowWriter.this.triggers() : triggers;
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import org.tarndb.txn.trigger.DeferredTriggers;
 import java.util.Optional;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
@@ -74,6 +75,11 @@ public final class StatementScope {
                 .filter(name -> catalog.object(name) != null)
                 .findFirst()
                 .equals(Optional.of(relation.name()));
+    }
+
+    /** Fires the events of all deferred triggers, including those that these triggers cause. */
+    public void fireDeferredTriggers() {
+        new DeferredTriggers(statement).fire(trigger -> true);
     }
 
     RunningStatement statement() {

@@ -1,5 +1,9 @@
 package org.tarndb.txn;
 
+import org.tarndb.txn.view.WriteSet;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.statement.ConstraintModes;
+import org.tarndb.txn.trigger.DeferredTriggers;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -614,12 +618,27 @@ public final class Transaction {
     }
 
     private void checkDeferredConstraints() {
-        if (ForeignKeyEnforcer.hasDeferredChecks(
-                state.viewCatalog(context.pipeline.tip().catalog()),
-                state.changes().writeSet(),
-                state.constraintModes())) {
-            commitTimeWriter().checkConstraints(state.constraintModes()::isDeferred);
+        if (hasDeferredTriggers()) {
+            throw TarnException.internal("deferred triggers have not fired");
         }
+        Catalog catalog = state.viewCatalog(context.pipeline.tip().catalog());
+        WriteSet writeSet = state.changes().writeSet();
+        ConstraintModes modes = state.constraintModes();
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            TableDef table = catalog.table(writeSet.tableId(i));
+            if (table != null && !table.deferrableKeys().isEmpty()) {
+                commitTimeWriter().uniqueChecks().checkWriteSet(index -> UniqueChecks.isDeferred(index, modes));
+                break;
+            }
+        }
+        if (ForeignKeyEnforcer.hasDeferredChecks(catalog, writeSet, modes)) {
+            commitTimeWriter().checkForeignKeys(modes::isDeferred);
+        }
+    }
+
+    /** Returns whether the caller must run {@link StatementScope#fireDeferredTriggers} before it commits. */
+    public boolean hasDeferredTriggers() {
+        return DeferredTriggers.exist(state.changes());
     }
 
     /**

@@ -1,5 +1,11 @@
 package org.tarndb.txn;
 
+import java.util.List;
+import java.util.function.Predicate;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.txn.statement.ConstraintModes;
+import org.tarndb.txn.lock.LockKey;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +28,9 @@ import org.tarndb.txn.view.WriteSet;
  * The uniqueness checks that run at the end of a statement. The keys are locked, so only a prepared or confirmed row
  * can conflict; for a prepared row the check waits for the outcome. Prepare repeats the check to cover indexes
  * registered later.
+ *
+ * <p>A writer of a deferrable key locks it only if that needs no wait, and never locks a key that it removes. The check
+ * takes the lock, and also waits for any writer of the conflicting row.
  */
 final class UniqueChecks {
     private record AddedKey(TableDef table, IndexEntries index, byte[] key, byte[] rowKey) {}
@@ -30,6 +39,9 @@ final class UniqueChecks {
     private final ReadView view;
     private final RunningStatement statement;
     private @Nullable SpillQueue<IndexEntries> addedKeys;
+
+/** The deferrable keys in immediate mode, which are not checked before a nested statement. */
+private @Nullable SpillQueue<IndexEntries> deferrableKeys;
 
     UniqueChecks(ReadView view, RunningStatement statement) {
         this.transaction = statement.transaction();
@@ -42,6 +54,56 @@ final class UniqueChecks {
             addedKeys = statement.newQueue();
         }
         addedKeys.add(index, key, rowKey);
+    }
+
+    void addDeferrable(IndexEntries index, byte[] key, byte[] rowKey) {
+        statement.tryLockKey(index.table(), LockKey.uniqueKey(index.index().id(), key), LockMode.EXCLUSIVE);
+        if (!isDeferred(index, transaction.constraintModes())) {
+            if (deferrableKeys == null) {
+                deferrableKeys = statement.newQueue();
+            }
+            deferrableKeys.add(index, key, rowKey);
+        }
+    }
+
+    /** A job's copy of a key is always deferred, because SET CONSTRAINTS cannot name it. */
+    static boolean isDeferred(IndexEntries index, ConstraintModes modes) {
+        return index.isTask() || index.index().isReplacement() || modes.isDeferred(index.index());
+    }
+
+    /** Checks all added keys, including the deferrable ones that are not deferred. */
+    void runAll() {
+        run();
+        if (deferrableKeys != null) {
+            deferrableKeys.drain(item -> check(new AddedKey(item.tag().table(), item.tag(), item.get(0), item.get(1))));
+        }
+    }
+
+    /** Checks the keys that the whole write set adds to the selected deferrable indexes. */
+    void checkWriteSet(Predicate<IndexEntries> selected) {
+        WriteSet writeSet = statement.changes().writeSet();
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            TableDef table = statement.catalog().table(writeSet.tableId(i));
+            for (IndexEntries index : table == null ? List.<IndexEntries>of() : table.deferrableKeys()) {
+                if (selected.test(index)) {
+                    checkRows(index, writeSet.changes(i));
+                }
+            }
+        }
+    }
+
+    private void checkRows(IndexEntries index, SortedStore written) {
+        for (Cursor<byte[]> rows = written.cursor(KeyRange.all()); rows.next(); ) {
+            statement.throwIfCancelled();
+            byte[] key = keyOf(index, rows.value());
+            if (key != null && index.mustBeUnique(key) && !Arrays.equals(key, keyOf(index, statement.rowIn(statement.tip(), index.table(), rows.key())))) {
+                check(new AddedKey(index.table(), index, key, rows.key()));
+            }
+        }
+    }
+
+    private byte @Nullable [] keyOf(IndexEntries index, byte @Nullable [] row) {
+        return row == null || row == WriteSet.DELETED ? null : index.keyIfComputable(statement.values().attach(index, row));
     }
 
     boolean isEmpty() {
@@ -60,10 +122,12 @@ final class UniqueChecks {
         SortedStore own = transaction.changes().writeSet().changesOf(added.table.id());
         byte[] row = own.get(added.rowKey);
         // The statement may have changed the row again.
-        if (row != null
-                && row != WriteSet.DELETED
-                && Arrays.equals(added.index.keyIfComputable(statement.values().attach(added.index, row)), added.key)) {
+        if (Arrays.equals(keyOf(added.index, row), added.key)) {
             checkOwn(added, own);
+            if (!added.index.index().isAlwaysUnique()) {
+                statement.lockKey(added.table, LockKey.uniqueKey(added.index.index().id(), added.key), LockMode.EXCLUSIVE);
+                awaitWriterOfHolder(added, own);
+            }
             checkOthers(added, own);
         }
     }
@@ -89,6 +153,15 @@ final class UniqueChecks {
             if (holder != null) {
                 throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
             }
+        }
+    }
+
+    private void awaitWriterOfHolder(AddedKey added, SortedStore own) {
+        byte[] holder = findConflict(statement.tip(), added, own);
+        if (holder != null) {
+            int lockCount = transaction.owner().heldCount();
+            statement.lock(LockKey.row(added.table.id(), holder), LockMode.KEY_CHECK);
+            transaction.releaseLocksAfter(lockCount);
         }
     }
 

@@ -139,7 +139,11 @@ public final class Upsert {
             keys.add(new Key(null, LockKey.row(table.id(), primaryKey(row))));
         }
         for (IndexEntries index : table.entries()) {
-            byte[] key = index.index().unique() ? index.expectedKey(row) : null;
+            if (index.index().deferral().isDeferrable() && index.index().isActive() && isArbiter(index)) {
+                throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "ON CONFLICT does not support deferrable unique constraints as arbiters")
+                        .withSubject(table.name().constraintSubject(index.index().name()));
+            }
+            byte[] key = index.index().isAlwaysUnique() ? index.expectedKey(row) : null;
             if (key != null && index.mustBeUnique(key)) {
                 keys.add(new Key(index, LockKey.uniqueKey(index.index().id(), key)));
             }

@@ -41,6 +41,9 @@ statement
     | comment
     | analyze
     | alterTable
+    | createTrigger
+    | dropTrigger
+    | renameTrigger
     | createIndex
     | alterJob
     | reindex

@@ -1,5 +1,6 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.ast.statement.AlterTableAction.SetTriggerMode.Mode;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.parser.ast.Identifier;
@@ -142,6 +143,24 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     @Override
     public AlterTableAction visitValidateConstraint(TarnParser.ValidateConstraintContext context) {
         return new AlterTableAction.ValidateConstraint(name(context.identifier()), source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitAlterConstraint(TarnParser.AlterConstraintContext context) {
+        return new AlterTableAction.AlterConstraint(
+                name(context.identifier()),
+                context.deferrability() == null ? null : builders.constraints.deferrability(context.deferrability()),
+                source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitSetTriggerMode(TarnParser.SetTriggerModeContext context) {
+        Mode enabled = context.REPLICA() != null ? Mode.REPLICA : context.ALWAYS() != null ? Mode.ALWAYS : Mode.ORIGIN;
+        return new AlterTableAction.SetTriggerMode(
+                context.DISABLE() != null ? Mode.DISABLED : enabled,
+                builders.names.optional(context.identifier()),
+                context.ALL() != null,
+                source.position(context));
     }
 
     @Override

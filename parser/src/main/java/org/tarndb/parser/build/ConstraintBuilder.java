@@ -35,15 +35,15 @@ final class ConstraintBuilder {
         if (context.VALID() != null && (body.PRIMARY() != null || body.UNIQUE() != null)) {
             throw builders.source.unsupported(context, "NOT VALID on a primary key or unique constraint");
         }
-        requireImmediate(body.deferrability());
+        Deferrability deferrability = deferrability(body.deferrability());
         if (body.identifier() != null) {
             return new TableConstraint.NotNull(name, builders.names.identifier(body.identifier()), position);
         }
         if (body.PRIMARY() != null) {
-            return new TableConstraint.PrimaryKey(name, columns, position);
+            return new TableConstraint.PrimaryKey(name, columns, deferrability, position);
         }
         if (body.UNIQUE() != null) {
-            return new TableConstraint.Unique(name, columns, nullsDistinct(body.nullsDistinct()), position);
+            return new TableConstraint.Unique(name, columns, nullsDistinct(body.nullsDistinct()), deferrability, position);
         }
         return body.references() != null
                 ? foreignKey(name, columns, body.references(), position)
@@ -53,22 +53,16 @@ final class ConstraintBuilder {
     TableConstraint ofColumn(
             Identifier column, @Nullable Identifier name, ColumnConstraintContext body, Position position) {
         List<Identifier> columns = List.of(column);
-        requireImmediate(body.deferrability());
+        Deferrability deferrability = deferrability(body.deferrability());
         if (body.PRIMARY() != null) {
-            return new TableConstraint.PrimaryKey(name, columns, position);
+            return new TableConstraint.PrimaryKey(name, columns, deferrability, position);
         }
         if (body.UNIQUE() != null) {
-            return new TableConstraint.Unique(name, columns, nullsDistinct(body.nullsDistinct()), position);
+            return new TableConstraint.Unique(name, columns, nullsDistinct(body.nullsDistinct()), deferrability, position);
         }
         return body.references() != null
                 ? foreignKey(name, columns, body.references(), position)
                 : new TableConstraint.Check(name, builders.expressions.expression(body.expression()), position);
-    }
-
-    private void requireImmediate(@Nullable DeferrabilityContext context) {
-        if (context != null && deferrability(context) != Deferrability.NOT_DEFERRABLE) {
-            throw builders.source.unsupported(context, "a deferrable primary key or unique constraint");
-        }
     }
 
     static boolean nullsDistinct(@Nullable NullsDistinctContext context) {
@@ -110,7 +104,7 @@ final class ConstraintBuilder {
         return context.FULL() != null ? MatchType.FULL : MatchType.PARTIAL;
     }
 
-    private Deferrability deferrability(@Nullable DeferrabilityContext context) {
+    Deferrability deferrability(@Nullable DeferrabilityContext context) {
         if (context == null) {
             return Deferrability.NOT_DEFERRABLE;
         }

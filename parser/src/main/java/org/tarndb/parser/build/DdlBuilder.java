@@ -1,5 +1,8 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.ast.statement.CreateTrigger;
+import org.tarndb.parser.ast.statement.RenameTrigger;
+import org.tarndb.parser.ast.statement.DropTrigger;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -378,6 +381,76 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.DESC() != null,
                 nulls,
                 source.position(context));
+    }
+
+    @Override
+    public Statement visitCreateTrigger(TarnParser.CreateTriggerContext context) {
+        boolean instead = context.INSTEAD() != null;
+        boolean valid = context.CONSTRAINT() != null
+                ? context.AFTER() != null && context.EACH() != null && context.ROW() != null && context.REFERENCING() == null
+                : context.referenced == null && context.deferrability() == null;
+        if (!valid || instead != (context.OF() != null)) {
+            throw source.error(context, "invalid combination of trigger clauses",
+                    "Only a constraint trigger has FROM or DEFERRABLE. It must be AFTER and FOR EACH ROW, without REFERENCING.");
+        }
+        List<CreateTrigger.Event> events = new ArrayList<>();
+        List<Identifier> columns = new ArrayList<>();
+        for (TarnParser.TriggerEventContext event : context.triggerEvent()) {
+            CreateTrigger.Event kind = CreateTrigger.Event.valueOf(keyword(event.getChild(0)));
+            if (events.contains(kind)) {
+                throw source.error(event, "duplicate trigger events specified", null);
+            }
+            events.add(kind);
+            event.identifier().forEach(column -> columns.add(builders.names.identifier(column)));
+        }
+        return new CreateTrigger(
+                builders.names.identifier(context.identifier()),
+                context.REPLACE() != null,
+                context.CONSTRAINT() != null,
+                instead ? CreateTrigger.Timing.INSTEAD_OF : context.AFTER() != null ? CreateTrigger.Timing.AFTER : CreateTrigger.Timing.BEFORE,
+                events,
+                columns,
+                name(context.table),
+                context.referenced == null ? null : name(context.referenced),
+                builders.constraints.deferrability(context.deferrability()),
+                context.transitionTable().stream().map(this::transitionTable).toList(),
+                context.ROW() != null,
+                builders.expressions.optional(context.expression()),
+                name(context.function),
+                context.triggerArgument().stream().map(this::triggerArgument).toList(),
+                source.position(context));
+    }
+
+    private CreateTrigger.TransitionTable transitionTable(TarnParser.TransitionTableContext context) {
+        String image = keyword(context.identifier(0));
+        if (!image.matches("OLD|NEW")) {
+            throw source.error(context, "expected OLD or NEW after REFERENCING", null);
+        }
+        if (context.ROW() != null) {
+            throw source.unsupported(context, "naming a row in REFERENCING");
+        }
+        return new CreateTrigger.TransitionTable(image.equals("OLD"), builders.names.identifier(context.identifier(1)));
+    }
+
+    private String triggerArgument(TarnParser.TriggerArgumentContext context) {
+        if (context.STRING() != null) {
+            return LiteralBuilder.unquote(context.STRING());
+        }
+        String text = context.getText();
+        if (context.label() != null) {
+            return builders.names.identifier(context.getStart()).text();
+        }
+        return text.matches("\\d{1,9}") ? Integer.toString(Integer.parseInt(text)) : text;
+    }
+
+    @Override
+    public Statement visitDropTrigger(TarnParser.DropTriggerContext context) {
+        return new DropTrigger(builders.names.identifier(context.identifier()), name(context.qualifiedName()), context.ifExists() != null, source.position(context));
+    }
+
+    @Override
+    public Statement visitRenameTrigger(TarnParser.RenameTriggerContext context) {
+        return new RenameTrigger(builders.names.identifier(context.identifier(0)), name(context.qualifiedName()), builders.names.identifier(context.identifier(1)), source.position(context));
     }
 
     @Override

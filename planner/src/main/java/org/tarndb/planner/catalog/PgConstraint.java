@@ -1,5 +1,7 @@
 package org.tarndb.planner.catalog;
 
+import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.catalog.Deferral;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -13,9 +15,9 @@ import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 
 /**
- * A primary key, unique, foreign key or check constraint.
+ * A primary key, unique, foreign key, check or trigger constraint.
  *
- * @param index the index of a key, the referenced index of a foreign key, or null for a check
+ * @param index the index of a key, the referenced index of a foreign key, or null for a check or trigger
  * @param onDomain whether {@code table} stands for a domain
  */
 public record PgConstraint(
@@ -25,7 +27,7 @@ public record PgConstraint(
         @Nullable PgRelation index,
         @Nullable ForeignKeyDef foreignKey,
         @Nullable CheckDef check,
-        boolean onDomain) {
+        boolean onDomain, @Nullable TriggerDef trigger) {
     private static final Pattern WORD = Pattern.compile("'[^']*+'|\"[^\"]*+\"|[\\p{L}\\w$.]++");
 
     /** Returns the clause that declares a constraint of a domain. */
@@ -40,6 +42,9 @@ public record PgConstraint(
 
     /** Returns {@code pg_constraint.contype}. */
     public char type() {
+if (trigger != null) {
+return 't';
+}
         if (index == null) {
             return Objects.requireNonNull(check).notNull() || check.condition().equals(DomainDef.NOT_NULL) ? 'n' : 'c';
         }
@@ -57,7 +62,12 @@ public record PgConstraint(
                     .map(column -> table.ordinalOfNumber(column.part()))
                     .toList();
         }
-        return foreignKey == null ? indexColumns() : foreignKey.columns();
+        return trigger != null ? List.of() : foreignKey == null ? indexColumns() : foreignKey.columns();
+    }
+
+    public Deferral deferral() {
+        Deferral.Constraint own = trigger != null ? trigger : foreignKey != null ? foreignKey : index == null ? null : index.index();
+        return own == null ? Deferral.NOT_DEFERRABLE : own.deferral();
     }
 
     /** Returns the ordinals of the key columns of {@link #index}. */
@@ -72,7 +82,7 @@ public record PgConstraint(
     }
 
     public String definition(PgNames names, boolean pretty) {
-        return condition(names, pretty) + (isValidated() ? "" : " NOT VALID");
+        return (trigger != null ? "TRIGGER" : condition(names, pretty)) + deferral().sql() + (isValidated() ? "" : " NOT VALID");
     }
 
     private String condition(PgNames names, boolean pretty) {
@@ -94,8 +104,7 @@ public record PgConstraint(
         return "FOREIGN KEY " + columns + " REFERENCES "
                 + names.printRelation(index.table().name()) + PgRelation.columnList(index.table(), indexColumns())
                 + action("UPDATE", foreignKey.onUpdate()) + action("DELETE", foreignKey.onDelete())
-                + (foreignKey.deferrable() ? " DEFERRABLE" : "")
-                + (foreignKey.initiallyDeferred() ? " INITIALLY DEFERRED" : "");
+                ;
     }
 
     private static String action(String event, ReferentialAction action) {

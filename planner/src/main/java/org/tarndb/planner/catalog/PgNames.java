@@ -90,6 +90,12 @@ public record PgNames(PgObjects objects, SearchPath path) {
         return isVisible(name) ? quote(name.name()) : qualified(name);
     }
 
+    /** Returns the name of a relation or function, with its schema unless the search path finds it. */
+    public String print(SchemaObject object) {
+        ObjectName found = find(List.of(object.name().name()), name -> objects.catalog().find(object.namespace(), name).isEmpty() ? null : name);
+        return object.name().equals(found) ? quote(object.name().name()) : qualified(object.name());
+    }
+
     /** Returns the SQL name of a type with a modifier, or without one if it is null. */
     public String printType(PgType type, @Nullable Long modifier) {
         if (type.element() != null) {
@@ -147,7 +153,8 @@ public record PgNames(PgObjects objects, SearchPath path) {
                     null,
                     name + " on " + qualified(object.name())
                 };
-            case DEFAULT ->
+            case TRIGGER -> new @Nullable Object[] {"trigger", null, null, name + " on " + qualified(object.name())};
+case DEFAULT ->
                 new @Nullable Object[] {"default value", null, null, "for " + qualified(object.name()) + "." + name};
             default -> new Object[] {address.kind().label(), schema, name, schema + "." + name};
         };

@@ -1,5 +1,8 @@
 package org.tarndb.planner.command;
 
+import java.util.Objects;
+import org.tarndb.storage.catalog.Deferral;
+import org.tarndb.storage.catalog.Namespace;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -122,11 +125,11 @@ public final class CommandPlanner {
                         node.deferred())));
     }
 
-    private static @Nullable List<ForeignKeyDef> resolveConstraints(SetConstraints node, NameResolver names) {
+    private static @Nullable List<Deferral.Constraint> resolveConstraints(SetConstraints node, NameResolver names) {
         if (node.names().isEmpty()) {
             return null;
         }
-        List<ForeignKeyDef> keys = new ArrayList<>();
+        List<Deferral.Constraint> keys = new ArrayList<>();
         for (QualifiedName name : node.names()) {
             ObjectName resolved = names.resolveIndex(name);
             List<TableDef> tables = names.catalog().tables().stream()
@@ -136,20 +139,16 @@ public final class CommandPlanner {
             if (tables.isEmpty()) {
                 throw errorAt(name, ErrorCode.UNDEFINED_OBJECT, "constraint \"" + name + "\" does not exist");
             }
-            tables.forEach(table -> keys.add(requireDeferrable(resolved, name, table)));
-        }
-        return keys;
-    }
-
-    private static ForeignKeyDef requireDeferrable(ObjectName name, QualifiedName nameNode, TableDef table) {
-        for (ForeignKeyDef key : table.foreignKeys()) {
-            if (key.name().equals(name.name()) && key.deferrable()) {
-                return key;
+            for (TableDef table : tables) {
+                long id = Objects.requireNonNull(names.catalog().findPart(table.id(), Namespace.CONSTRAINT, resolved.name())).part();
+                Deferral.Constraint found = table.foreignKey(id) != null ? table.foreignKey(id) : table.index(id) != null ? table.index(id) : table.trigger(id);
+                if (found != null && found.deferral().isDeferrable()) {
+                    keys.add(found);
+                } else if (node.deferred()) {
+                    throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "constraint \"" + resolved.name() + "\" of " + table.describe() + " is not deferrable");
+                }
             }
         }
-        throw errorAt(
-                nameNode,
-                ErrorCode.WRONG_OBJECT_TYPE,
-                "constraint \"" + name.name() + "\" of table \"" + table.name() + "\" is not deferrable");
+        return keys;
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.txn.statement.TriggerEvaluator;
+import java.util.function.BooleanSupplier;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Supplier;
@@ -23,6 +25,8 @@ import org.tarndb.txn.statement.RowEvaluator;
  */
 public final class SessionRowEvaluator implements RowEvaluator {
     private final TableChecks.Cache checks;
+private final BooleanSupplier inReplicaRole;
+private final TriggerEvaluator triggers;
     private final Supplier<? extends EvaluationContext> context;
     /** The assembler of the table that a referential action last updated. */
     private @Nullable RowAssembler lastAssembler;
@@ -32,9 +36,21 @@ public final class SessionRowEvaluator implements RowEvaluator {
      *
      * @param context supplies the context of the running statement
      */
-    public SessionRowEvaluator(TableChecks.Cache checks, Supplier<? extends EvaluationContext> context) {
+    public SessionRowEvaluator(TableChecks.Cache checks, Supplier<? extends EvaluationContext> context, BooleanSupplier inReplicaRole, TriggerEvaluator triggers) {
         this.checks = checks;
         this.context = context;
+        this.inReplicaRole = inReplicaRole;
+        this.triggers = triggers;
+    }
+
+    @Override
+    public boolean isReplica() {
+        return inReplicaRole.getAsBoolean();
+    }
+
+    @Override
+    public TriggerEvaluator triggers() {
+        return triggers;
     }
 
     @Override

@@ -68,7 +68,12 @@ public interface SessionServices {
         notice(new Notice(Notice.Severity.NOTICE, message));
     }
 
-    default int processId() {
+    /** Returns the number of triggers that are running. */
+default int triggerDepth() {
+return 0;
+}
+
+default int processId() {
         throw noSession();
     }
 

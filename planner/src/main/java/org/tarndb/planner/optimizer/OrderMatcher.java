@@ -83,7 +83,7 @@ final class OrderMatcher {
     /** Returns whether no two rows agree in some terms, so that further sort keys are irrelevant. */
     private boolean identifyRow(Set<Integer> terms) {
         IndexDef index = access.index();
-        boolean unique = index != null && index.unique();
+        boolean unique = index != null && index.isAlwaysUnique();
         for (int part = 0; index != null && part < index.columns().size(); part++) {
             unique &= terms.contains(key.get(part))
                     && !(mayBeNull(part) && index.shape().nullsDistinct());

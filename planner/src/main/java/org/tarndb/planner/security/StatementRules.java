@@ -1,5 +1,6 @@
 package org.tarndb.planner.security;
 
+import org.tarndb.parser.ast.statement.CreateTrigger;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -99,7 +100,11 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         }
     }
 
-    public void truncate(Truncate node) {
+    public void createTrigger(CreateTrigger node) {
+find(node.table()).filter(object -> object.kind().hasRows()).forEach(table -> user.require(table, Privilege.TRIGGER));
+}
+
+public void truncate(Truncate node) {
         Set<SchemaObject> tables = new LinkedHashSet<>();
         for (SchemaObject table : node.tables().stream().flatMap(this::find).toList()) {
             if (node.behavior() == DropBehavior.CASCADE) {

@@ -55,6 +55,7 @@ public final class DefaultSession implements Session {
     private final SessionSettings settings;
     private final StatementPreparer preparer;
     private final StatementExecutor executor;
+private final SessionTriggers triggers = new SessionTriggers(this);
 
     private final SessionIdentity identity = new SessionIdentity(this);
 
@@ -85,7 +86,8 @@ public final class DefaultSession implements Session {
         this.transaction = new SessionTransaction(
                 engine.database(),
                 retained,
-                new SessionRowEvaluator(engine.checks(), () -> executor().currentContext()),
+                new SessionRowEvaluator(engine.checks(), () -> executor().currentContext(), () -> settings().isReplica(), triggers),
+cancellation -> executor().fireDeferredTriggers(cancellation),
                 () -> afterTransaction(false));
         this.settings = new SessionSettings(
                 this,
@@ -138,12 +140,17 @@ public final class DefaultSession implements Session {
 
     /** Ends the implicit transaction of a script, unless the client controls the transaction. */
     void endScript(boolean succeeded) {
+        endScript(succeeded, Cancellation.never());
+    }
+
+    /** Ends a script. The cancellation applies to deferred triggers and to the wait for a cut-over. */
+    void endScript(boolean succeeded, Cancellation cancellation) {
         transaction.endScript();
         if (!transaction.commitsEachStatement()) {
             return;
         }
         if (succeeded) {
-            endTransaction(() -> transaction.commit(Cancellation.never()));
+            endTransaction(() -> transaction.commit(cancellation));
         } else {
             transaction.rollback();
             afterTransaction(false);
@@ -381,7 +388,11 @@ public final class DefaultSession implements Session {
         return settings.info().searchPath();
     }
 
-    SessionSettings settings() {
+    SessionTriggers triggers() {
+return triggers;
+}
+
+SessionSettings settings() {
         return settings;
     }
 

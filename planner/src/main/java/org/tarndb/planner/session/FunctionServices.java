@@ -43,6 +43,11 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
+public int triggerDepth() {
+return session.triggers().depth();
+}
+
+@Override
     public int processId() {
         return session.processId();
     }

@@ -55,7 +55,13 @@ final class SessionSettings {
 
     private static final int BYTES_PER_VALUE = 64;
 
-    /** A parameter. Passing the result of {@code saver} to the setter restores its state. */
+    private enum ReplicationRole {
+ORIGIN,
+REPLICA,
+LOCAL
+}
+
+/** A parameter. Passing the result of {@code saver} to the setter restores its state. */
     private record Parameter(
             String defaultValue, Supplier<String> getter, Supplier<String> saver, Consumer<String> setter) {}
 
@@ -91,6 +97,7 @@ final class SessionSettings {
     private long timeoutNanos;
     private long slowStatementNanos = -1;
     private OnlineDdl onlineDdl = OnlineDdl.OFF;
+private ReplicationRole replicationRole = ReplicationRole.ORIGIN;
 
     SessionSettings(DefaultSession session, RetainedMemory.Account retained, SessionInfo info) {
         this.retained = retained;
@@ -119,7 +126,8 @@ final class SessionSettings {
                 "off",
                 () -> print(onlineDdl),
                 text -> onlineDdl = parse("online_ddl", text, OnlineDdl.values()));
-        defineTransactionParameters(session.transaction());
+        define("session_replication_role", "origin", () -> print(replicationRole), this::setReplicationRole);
+defineTransactionParameters(session.transaction());
         defineIdentityParameters(session.identity());
         defineCompatibilityParameters();
     }
@@ -215,7 +223,7 @@ final class SessionSettings {
         defineStored("max_index_keys", "32", "32");
         defineStored("password_encryption", "scram-sha-256", "scram-sha-256");
         defineStored("row_security", "on", BOOLEAN);
-        defineStored("session_replication_role", "origin", "origin");
+        
         defineStored("standard_conforming_strings", "on", "on|true");
         defineStored("synchronous_commit", "on", BOOLEAN + "|local");
         defineStored("transaction_timeout", "0", "0");
@@ -316,6 +324,19 @@ final class SessionSettings {
 
     OnlineDdl onlineDdl() {
         return onlineDdl;
+    }
+
+    /** Returns whether ordinary triggers and foreign keys are turned off. */
+    boolean isReplica() {
+        return replicationRole == ReplicationRole.REPLICA;
+    }
+
+    private void setReplicationRole(String text) {
+        ReplicationRole role = parse("session_replication_role", text, ReplicationRole.values());
+        if (role != replicationRole && role != ReplicationRole.ORIGIN) {
+            session.identity().authorizer().requireAdministrator("set parameter \"session_replication_role\"");
+        }
+        replicationRole = role;
     }
 
     List<String> names() {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.function.Consumer;
 import static org.tarndb.txn.isolation.IsolationLevel.READ_COMMITTED;
 import static org.tarndb.txn.isolation.IsolationLevel.REPEATABLE_READ;
 import static org.tarndb.txn.isolation.IsolationLevel.SERIALIZABLE;
@@ -57,7 +58,8 @@ final class SessionTransaction {
     private final Database database;
     private final RetainedMemory.Account retained;
     private final RowEvaluator rowEvaluator;
-    private final Runnable onAbort;
+    private final Consumer<Cancellation> deferredTriggers;
+private final Runnable onAbort;
     private final SessionLocks locks;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
 
@@ -96,9 +98,15 @@ final class SessionTransaction {
     /** The ON COMMIT actions of temporary tables, by table ID. */
     private final Map<Long, OnCommit> onCommit = new LinkedHashMap<>();
 
-    /** Creates the state. {@code onAbort} runs when an error has ended a transaction outside a block. */
+    /**
+     * Creates the state.
+     *
+     * @param deferredTriggers fires the deferred triggers of the open transaction
+     * @param onAbort runs when an error has ended a transaction outside a block
+     */
     SessionTransaction(
-            Database database, RetainedMemory.Account retained, RowEvaluator rowEvaluator, Runnable onAbort) {
+            Database database, RetainedMemory.Account retained, RowEvaluator rowEvaluator, Consumer<Cancellation> deferredTriggers, Runnable onAbort) {
+this.deferredTriggers = deferredTriggers;
         this.onAbort = onAbort;
         this.retained = retained;
         this.database = database;
@@ -593,6 +601,9 @@ final class SessionTransaction {
 
     /** Commits and leaves the block. Fails with {@code TRANSACTION_ABORTED} if the block was already aborted. */
     void commit(Cancellation cancellation) {
+        if (open != null && blockFailure == null && open.hasDeferredTriggers()) {
+            fireDeferredTriggers(cancellation);
+        }
         Transaction transaction = open;
         TarnException failure = blockFailure;
         end();
@@ -606,6 +617,20 @@ final class SessionTransaction {
             }
         } finally {
             locks.releaseTransactionLocksAfter(0);
+        }
+    }
+
+    /** Fires the triggers while the transaction is still open for their statements. Rolls back if one fails. */
+    private void fireDeferredTriggers(Cancellation cancellation) {
+        boolean wasInScript = inScript;
+        inScript = true;
+        try {
+            deferredTriggers.accept(cancellation);
+        } catch (RuntimeException | Error e) {
+            rollback();
+            throw e;
+        } finally {
+            inScript = wasInScript;
         }
     }
 

@@ -260,7 +260,7 @@ final class StatementExecutor {
                     export(run(prepared, context, mode), prepared.planned().plan(), context);
             if (caller == null && autoCommitSuspended) {
                 autoCommitSuspended = false;
-                session.endScript(true);
+                session.endScript(true, cancellation);
             }
             result = completed;
         } finally {
@@ -522,6 +522,9 @@ final class StatementExecutor {
         for (int attempt = 1; ; attempt++) {
             try {
                 R result = statement.apply(implicit);
+                if (implicit.hasDeferredTriggers()) {
+                    suspendAutoCommit(currentContext()); // Their statements need an open transaction.
+                }
                 if (!autoCommitSuspended) {
                     transaction.commit(implicit, cancellation);
                 }
@@ -536,6 +539,27 @@ final class StatementExecutor {
                 implicit.rollback();
                 throw e;
             }
+        }
+    }
+
+    /** Fires the deferred triggers of the open transaction, as part of any running statement that commits it. */
+    void fireDeferredTriggers(Cancellation cancellation) {
+        StatementContext outer = running;
+        StatementContext first = outermost;
+        StatementContext context = newContext(new Parameters(0), cancellation);
+        context.enter(outer, false);
+        running = context;
+        outermost = first == null ? context : first;
+        try {
+            transaction.current().execute("COMMIT", cancellation, scope -> {
+                context.setView(scope.view());
+                scope.fireDeferredTriggers();
+                return true;
+            });
+        } finally {
+            running = outer;
+            outermost = first;
+            context.close();
         }
     }
 

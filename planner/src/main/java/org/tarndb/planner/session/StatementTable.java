@@ -1,5 +1,9 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.parser.ast.statement.CreateTrigger;
+import org.tarndb.planner.command.ddl.TriggerCommands;
+import org.tarndb.parser.ast.statement.RenameTrigger;
+import org.tarndb.parser.ast.statement.DropTrigger;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -157,7 +161,8 @@ final class StatementTable {
         schemaObjects();
         routines();
         indexes();
-        users();
+triggers();
+users();
         administration();
         tableSnapshots();
     }
@@ -283,6 +288,12 @@ final class StatementTable {
         define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::new));
         define(AlterJob.class, "ALTER JOB", owner(ObjectType.INDEX, AlterJob::name), plan(DdlPlanner::alterJob));
         define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::new));
+    }
+
+    private static void triggers() {
+        define(CreateTrigger.class, "CREATE TRIGGER", StatementRules::createTrigger, ddl(TriggerCommands::create));
+        define(RenameTrigger.class, "ALTER TRIGGER", owner(ObjectType.TABLE, RenameTrigger::table), ddl(TriggerCommands::rename));
+        define(DropTrigger.class, "DROP TRIGGER", owner(ObjectType.TABLE, DropTrigger::table), ddl(TriggerCommands::drop));
     }
 
     private static void users() {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.storage.catalog.Deferral;
 import static java.util.Objects.requireNonNull;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
@@ -27,7 +28,7 @@ final class ConstraintViews {
             String name,
             String type,
             List<Integer> key,
-            @Nullable ForeignKeyDef foreignKey) {
+            @Nullable ForeignKeyDef foreignKey, Deferral deferral) {
         ObjectName qualifiedName() {
             return new ObjectName(table.name().schema(), name);
         }
@@ -57,19 +58,19 @@ final class ConstraintViews {
         return scan.visible(TableDef.class).flatMap(table -> {
             List<Constraint> all = new ArrayList<>();
             if (table.hasPrimaryKey()) {
-                all.add(new Constraint(table, table.primaryKeyName(), "PRIMARY KEY", table.primaryKey(), null));
+                all.add(new Constraint(table, table.primaryKeyName(), "PRIMARY KEY", table.primaryKey(), null, Deferral.NOT_DEFERRABLE));
             }
             for (IndexDef index : table.indexes()) {
                 if (index.isUniqueConstraint() && index.isActive()) {
                     List<Integer> key =
                             index.columns().stream().map(IndexColumn::ordinal).toList();
-                    all.add(new Constraint(table, index.name(), "UNIQUE", key, null));
+                    all.add(new Constraint(table, index.name(), index.shape().primary() ? "PRIMARY KEY" : "UNIQUE", key, null, index.deferral()));
                 }
             }
-            table.checks().forEach(check -> all.add(new Constraint(table, check.name(), "CHECK", List.of(), null)));
+            table.checks().forEach(check -> all.add(new Constraint(table, check.name(), "CHECK", List.of(), null, Deferral.NOT_DEFERRABLE)));
             table.foreignKeys().stream()
                     .filter(ForeignKeyDef::isActive)
-                    .forEach(key -> all.add(new Constraint(table, key.name(), "FOREIGN KEY", key.columns(), key)));
+                    .forEach(key -> all.add(new Constraint(table, key.name(), "FOREIGN KEY", key.columns(), key, key.deferral())));
             return all.stream();
         });
     }
@@ -79,8 +80,8 @@ final class ConstraintViews {
                 .name("constraint", Constraint::qualifiedName)
                 .name("table", c -> c.table.name())
                 .text("constraint_type", Constraint::type)
-                .yesNo("is_deferrable", c -> c.foreignKey != null && c.foreignKey.deferrable())
-                .yesNo("initially_deferred", c -> c.foreignKey != null && c.foreignKey.initiallyDeferred())
+                .yesNo("is_deferrable", c -> c.deferral.isDeferrable())
+                .yesNo("initially_deferred", c -> c.deferral.isInitiallyDeferred())
                 .key(Key.NAME, "table_name", "constraint_name");
     }
 

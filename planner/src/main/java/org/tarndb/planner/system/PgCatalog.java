@@ -38,9 +38,7 @@ final class PgCatalog {
             pg_range: rngtypid oid, rngsubtype oid, rngmultitypid oid, rngcollation oid;
             pg_shdescription: objoid oid, classoid oid, description text;
             pg_statistic_ext: oid oid, stxrelid oid, stxname name, stxnamespace oid, stxowner oid, stxkeys int2vector,
-                stxstattarget int2, stxkind text[];
-            pg_trigger: oid oid, tgrelid oid, tgparentid oid, tgname name, tgfoid oid, tgtype int2, tgenabled text,
-                tgisinternal bool, tgconstrrelid oid, tgconstraint oid, tgdeferrable bool, tginitdeferred bool
+                stxstattarget int2, stxkind text[]
             """;
 
     /** The views that would list built-in objects. Clients name them in branches that they never reach. */
@@ -55,7 +53,7 @@ final class PgCatalog {
 
     static {
         Stream.of(
-                        List.of(namespaces(), database(), roles(), users(), settings(), descriptions()),
+                        List.of(namespaces(), database(), roles(), users(), settings(), descriptions(), TriggerViews.pgTrigger()),
                         fixedViews(),
                         PgRelationViews.all(),
                         PgConstraintViews.all(),

@@ -84,7 +84,7 @@ final class PgRelationViews {
                                         .count()
                                 : 0)
                 .constants("relhasrules bool=f")
-                .column("relhastriggers bool", PgRelationViews::hasForeignKeys)
+                .column("relhastriggers bool", PgRelationViews::hasTriggers)
                 .constants(
                         "relhassubclass bool=f, relrowsecurity bool=f, relforcerowsecurity bool=f, relispopulated bool=t")
                 .column("relreplident text", r -> r.kind() == 'r' ? 'd' : 'n')
@@ -113,7 +113,10 @@ final class PgRelationViews {
     }
 
     /** PostgreSQL enforces foreign keys with triggers, so psql looks for them only if a table has triggers. */
-    private static boolean hasForeignKeys(PgRelation relation, Scan scan) {
+    private static boolean hasTriggers(PgRelation relation, Scan scan) {
+        if (relation.index() == null && relation.object() != null && !relation.object().triggers().isEmpty()) {
+            return true;
+        }
         return relation.kind() == 'r'
                 && !(relation.table().foreignKeys().isEmpty()
                         && scan.objects()
@@ -201,7 +204,7 @@ final class PgRelationViews {
                 .constants("tablespace name")
                 .column("hasindexes bool", PgRelationViews::hasIndex)
                 .constants("hasrules bool=f")
-                .column("hastriggers bool", PgRelationViews::hasForeignKeys)
+                .column("hastriggers bool", PgRelationViews::hasTriggers)
                 .constants("rowsecurity bool=f");
     }
 

@@ -26,7 +26,7 @@ public record ForeignKeyDef(
         @Stored(8) boolean deferrable,
         @Stored(9) boolean initiallyDeferred,
         @Stored(10) long supportingIndexId,
-        @Stored(11) ForeignKeyState state) {
+        @Stored(11) ForeignKeyState state) implements Deferral.Constraint {
     /** The index ID that denotes the primary key. */
     public static final long PRIMARY_KEY = 0;
 
@@ -61,22 +61,31 @@ public record ForeignKeyDef(
     }
 
     ForeignKeyDef withColumns(List<Integer> ordinals) {
-        return with(name, ordinals, supportingIndexId, state);
+        return with(name, ordinals, supportingIndexId, state, deferral());
     }
 
     public ForeignKeyDef withName(String changed) {
-        return with(changed, columns, supportingIndexId, state);
+        return with(changed, columns, supportingIndexId, state, deferral());
     }
 
     public ForeignKeyDef withSupportingIndex(long indexId) {
-        return with(name, columns, indexId, state);
+        return with(name, columns, indexId, state, deferral());
     }
 
     public ForeignKeyDef withState(ForeignKeyState changed) {
-        return with(name, columns, supportingIndexId, changed);
+        return with(name, columns, supportingIndexId, changed, deferral());
     }
 
-    private ForeignKeyDef with(String newName, List<Integer> newColumns, long newIndexId, ForeignKeyState newState) {
+    public ForeignKeyDef withDeferral(Deferral changed) {
+        return with(name, columns, supportingIndexId, state, changed);
+    }
+
+    @Override
+    public Deferral deferral() {
+        return initiallyDeferred ? Deferral.INITIALLY_DEFERRED : deferrable ? Deferral.INITIALLY_IMMEDIATE : Deferral.NOT_DEFERRABLE;
+    }
+
+    private ForeignKeyDef with(String newName, List<Integer> newColumns, long newIndexId, ForeignKeyState newState, Deferral newDeferral) {
         return new ForeignKeyDef(
                 id,
                 newName,
@@ -85,9 +94,7 @@ public record ForeignKeyDef(
                 referencedIndexId,
                 onDelete,
                 onUpdate,
-                deferrable,
-                initiallyDeferred,
-                newIndexId,
+                newDeferral.isDeferrable(), newDeferral.isInitiallyDeferred(), newIndexId,
                 newState);
     }
 

@@ -24,7 +24,7 @@ public record IndexDef(
         @Stored(5) boolean constraint,
         @Stored(6) IndexState state,
         @Stored(7) SortedMap<String, String> options,
-        @Stored(8) long replaces) {
+        @Stored(8) long replaces) implements Deferral.Constraint {
     /** The value of {@code replaces} for an ordinary index. */
     public static final long NO_INDEX = 0;
 
@@ -55,6 +55,16 @@ public record IndexDef(
 
     public boolean unique() {
         return shape.unique();
+    }
+
+    @Override
+    public Deferral deferral() {
+        return shape.deferral();
+    }
+
+    /** Returns whether no statement can see duplicate keys. */
+    public boolean isAlwaysUnique() {
+        return unique() && !deferral().isDeferrable();
     }
 
     public IndexDef withName(String changed) {

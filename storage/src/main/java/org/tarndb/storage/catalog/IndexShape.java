@@ -16,6 +16,8 @@ import org.tarndb.storage.format.Stored;
  * @param included the ordinals of non-key columns that are stored for index-only scans
  * @param predicate the condition of a partial index as SQL text, or null to index all rows
  * @param uses the objects and columns that the key expressions and the predicate refer to, as in {@link StoredSql}
+ * @param deferral whether a transaction's write set may hold duplicate keys for a time. A version never does.
+ * @param primary whether the index is a deferrable primary key. Its table has row IDs, because row keys cannot repeat.
  */
 public record IndexShape(
         @Stored(1) List<IndexColumn> columns,
@@ -23,11 +25,16 @@ public record IndexShape(
         @Stored(3) boolean nullsDistinct,
         @Stored(4) List<Integer> included,
         @Stored(value = 5, nullable = true) @Nullable String predicate,
-        @Stored(6) List<ObjectAddress> uses) {
+        @Stored(6) List<ObjectAddress> uses, @Stored(7) Deferral deferral, @Stored(8) boolean primary) {
     public IndexShape {
         columns = List.copyOf(columns);
         included = List.copyOf(included);
         uses = uses.stream().distinct().toList();
+    }
+
+    /** Creates a shape that is not deferrable. */
+    public IndexShape(List<IndexColumn> columns, boolean unique, boolean nullsDistinct, List<Integer> included, @Nullable String predicate, List<ObjectAddress> uses) {
+        this(columns, unique, nullsDistinct, included, predicate, uses, Deferral.NOT_DEFERRABLE, false);
     }
 
     /** Creates a shape with NULLS DISTINCT, no included columns and no predicate. */
@@ -36,23 +43,27 @@ public record IndexShape(
     }
 
     public IndexShape withUnique(boolean isUnique) {
-        return new IndexShape(columns, isUnique, nullsDistinct, included, predicate, uses);
+        return new IndexShape(columns, isUnique, nullsDistinct, included, predicate, uses, deferral, primary);
+    }
+
+    public IndexShape withDeferral(Deferral changed, boolean isPrimary) {
+        return new IndexShape(columns, unique, nullsDistinct, included, predicate, uses, changed, isPrimary);
     }
 
     public IndexShape withNullsDistinct(boolean distinct) {
-        return new IndexShape(columns, unique, distinct, included, predicate, uses);
+        return new IndexShape(columns, unique, distinct, included, predicate, uses, deferral, primary);
     }
 
     public IndexShape withIncluded(List<Integer> ordinals) {
-        return new IndexShape(columns, unique, nullsDistinct, ordinals, predicate, uses);
+        return new IndexShape(columns, unique, nullsDistinct, ordinals, predicate, uses, deferral, primary);
     }
 
     public IndexShape withPredicate(@Nullable String sql) {
-        return new IndexShape(columns, unique, nullsDistinct, included, sql, uses);
+        return new IndexShape(columns, unique, nullsDistinct, included, sql, uses, deferral, primary);
     }
 
     public IndexShape withUses(List<ObjectAddress> addresses) {
-        return new IndexShape(columns, unique, nullsDistinct, included, predicate, addresses);
+        return new IndexShape(columns, unique, nullsDistinct, included, predicate, addresses, deferral, primary);
     }
 
     /** Returns the ordinals of the key parts that are columns, followed by those of the included columns. */
@@ -91,7 +102,7 @@ public record IndexShape(
                 nullsDistinct,
                 included,
                 predicate == null ? null : mapper.apply(predicate),
-                uses);
+                uses, deferral, primary);
     }
 
     /** Returns a copy with the column ordinals remapped, as needed after a column is dropped. */
@@ -105,6 +116,6 @@ public record IndexShape(
                 nullsDistinct,
                 included.stream().map(mapper).toList(),
                 predicate,
-                uses);
+                uses, deferral, primary);
     }
 }

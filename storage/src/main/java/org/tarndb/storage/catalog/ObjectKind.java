@@ -23,6 +23,7 @@ public enum ObjectKind {
     INDEX(Level.PART, List.of()),
     COLUMN(Level.PART, List.of()),
     CONSTRAINT(Level.PART, List.of()),
+    TRIGGER(Level.PART, List.of()),
     DATABASE(Level.DATABASE, List.of(CREATE, TEMPORARY, CONNECT)),
     /** The default or the generation expression of a column. */
     DEFAULT(Level.PART, List.of()),

@@ -47,6 +47,26 @@ final class Outline {
                 depend(value, Dependency.Type.NORMAL, definition.expression().uses());
             }
         }
+        object.triggers().forEach(this::addTrigger);
+    }
+
+    private void addTrigger(TriggerDef trigger) {
+        ObjectAddress address = add(ObjectKind.TRIGGER, trigger.id(), trigger.name(), Namespace.TRIGGER);
+        partIds.put(trigger.id(), object.id());
+        depend(address, Dependency.Type.AUTOMATIC, List.of(ObjectAddress.of(object)));
+        if (trigger.referencedTableId() != 0) {
+            depend(address, Dependency.Type.AUTOMATIC, List.of(ObjectAddress.table(trigger.referencedTableId())));
+        }
+        List<ObjectAddress> uses = new ArrayList<>(trigger.condition() == null ? List.of() : trigger.condition().uses());
+        trigger.columns().forEach(number -> uses.add(ObjectAddress.of(ObjectKind.COLUMN, 0, number)));
+        if (trigger.function() != null) {
+            uses.add(trigger.function());
+        }
+        depend(address, Dependency.Type.NORMAL, uses);
+        if (trigger.constraintName() != null) {
+            ObjectAddress constraint = add(ObjectKind.CONSTRAINT, trigger.id(), trigger.constraintName(), Namespace.CONSTRAINT);
+            depend(constraint, Dependency.Type.INTERNAL, List.of(address));
+        }
     }
 
     /** Declares a part and returns its address. Without a namespace, the part cannot be looked up by name. */

@@ -39,7 +39,7 @@ public sealed interface SchemaObject
 
     /** Returns the highest object ID that the definition has consumed. */
     default long highestId() {
-        return id();
+ return triggers().stream().map(TriggerDef::id).reduce(id(), Math::max);
     }
 
     /** Returns the object with the types of its columns updated, or the same instance if the function changes none. */
@@ -50,6 +50,24 @@ public sealed interface SchemaObject
     /** Returns the columns of a table, view or composite type, or an empty list for other objects. */
     default List<ColumnDef> columns() {
         return List.of();
+    }
+
+    /** Returns the triggers of a table or view in name order, in which they fire. */
+    default List<TriggerDef> triggers() {
+        return List.of();
+    }
+
+    default SchemaObject withTriggers(List<TriggerDef> changed) {
+        throw new UnsupportedOperationException(describe() + " cannot have triggers");
+    }
+
+    default @Nullable TriggerDef trigger(long triggerId) {
+        return triggers().stream().filter(trigger -> trigger.id() == triggerId).findFirst().orElse(null);
+    }
+
+    /** Returns whether the relation has a row-level trigger for an event, even a disabled one. */
+    default boolean hasRowTrigger(TriggerDef.Timing timing, TriggerDef.Event event) {
+        return triggers().stream().anyMatch(trigger -> trigger.forEachRow() && trigger.timing() == timing && trigger.events().contains(event));
     }
 
     /** Returns the columns as the system views report them. */

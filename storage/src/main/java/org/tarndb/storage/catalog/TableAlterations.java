@@ -165,7 +165,7 @@ public final class TableAlterations {
                 .build();
     }
 
-    /** Renames the primary key, a CHECK constraint or a foreign key. */
+    /** Renames the primary key, a CHECK constraint, a foreign key or the constraint of a trigger. */
     public static TableDef withConstraintName(TableDef table, String before, String name) {
         return table.toBuilder()
                 .primaryKey(table.primaryKey(), table.primaryKeyName().equals(before) ? name : table.primaryKeyName())
@@ -174,7 +174,7 @@ public final class TableAlterations {
                         .toList())
                 .foreignKeys(table.foreignKeys().stream()
                         .map(key -> key.name().equals(before) ? key.withName(name) : key)
-                        .toList())
+                        .toList()).triggers(table.triggers().stream().map(trigger -> before.equals(trigger.constraintName()) ? trigger.withConstraintName(name) : trigger).toList(), table.disabledKeyIds())
                 .build();
     }
 

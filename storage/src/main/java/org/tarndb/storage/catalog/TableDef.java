@@ -38,7 +38,10 @@ public final class TableDef implements SchemaObject {
     private final SortedMap<String, String> options;
     private final List<CheckDef> checks;
     private final List<ForeignKeyDef> foreignKeys;
-    private final List<Integer> droppedColumnNumbers;
+    private final List<TriggerDef> triggers;
+private final List<Long> disabledKeyIds;
+private final List<IndexEntries> deferrableKeys;
+private final List<Integer> droppedColumnNumbers;
     private final List<JobDef> jobs;
     private final long completedJobId;
     /** The result of {@link #primaryKeyIndex()}, once computed. */
@@ -79,6 +82,8 @@ public final class TableDef implements SchemaObject {
         this.options = Collections.unmodifiableSortedMap(new TreeMap<>(builder.options));
         this.checks = List.copyOf(builder.checks);
         this.foreignKeys = List.copyOf(builder.foreignKeys);
+this.triggers = List.copyOf(builder.triggers);
+this.disabledKeyIds = List.copyOf(builder.disabledKeyIds);
         this.droppedColumnNumbers = List.copyOf(builder.droppedColumnNumbers);
         this.schemas = builder.schemas != null
                 ? builder.schemas
@@ -90,6 +95,7 @@ public final class TableDef implements SchemaObject {
         indexes.forEach(index -> mappings.add(new IndexEntries(this, index)));
         jobs.forEach(job -> job.tasks().forEach(task -> mappings.add(new TaskEntries(this, job, task))));
         this.entries = List.copyOf(mappings);
+this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() && !index.index().isAlwaysUnique()).toList();
     }
 
     public static Builder builder(long id, ObjectName name) {
@@ -103,8 +109,7 @@ public final class TableDef implements SchemaObject {
                 .indexes(indexes)
                 .options(options)
                 .checks(checks)
-                .foreignKeys(foreignKeys)
-                .droppedColumnNumbers(droppedColumnNumbers)
+                .foreignKeys(foreignKeys).triggers(triggers, disabledKeyIds).droppedColumnNumbers(droppedColumnNumbers)
                 .lastIndexBeforeKey(lastIndexBeforeKey)
                 .jobs(jobs, completedJobId)
                 .schemas(schemas);
@@ -284,6 +289,31 @@ public final class TableDef implements SchemaObject {
         return foreignKeys;
     }
 
+    @Override
+    public List<TriggerDef> triggers() {
+        return triggers;
+    }
+
+    @Override
+    public TableDef withTriggers(List<TriggerDef> changed) {
+        return toBuilder().triggers(changed, disabledKeyIds).build();
+    }
+
+    /** Returns the foreign keys, from or to this table, that DISABLE TRIGGER ALL has turned off for its changes. */
+    public List<Long> disabledKeyIds() {
+        return disabledKeyIds;
+    }
+
+    /** Returns those of the {@link #entries()} that are unique and deferrable. */
+    public List<IndexEntries> deferrableKeys() {
+        return deferrableKeys;
+    }
+
+    /** Returns the {@link #primaryKeyIndex()}, the index of a deferrable primary key, or null. */
+    public @Nullable IndexDef declaredPrimaryKey() {
+        return hasPrimaryKey() ? primaryKeyIndex() : indexes.stream().filter(index -> index.shape().primary()).findFirst().orElse(null);
+    }
+
     public @Nullable ForeignKeyDef foreignKey(long keyId) {
         for (ForeignKeyDef key : foreignKeys) {
             if (key.id() == keyId) {
@@ -380,8 +410,7 @@ public final class TableDef implements SchemaObject {
     /** Returns the unique indexes that a foreign key to these columns can reference, if they are active. */
     public List<IndexDef> uniqueIndexesOn(List<Integer> ordinals) {
         return indexes.stream()
-                .filter(index -> index.unique()
-                        && index.shape().predicate() == null
+                .filter(index -> index.unique() && index.shape().predicate() == null
                         && index.columns().size() == ordinals.size()
                         && index.columns().stream()
                                 .map(IndexColumn::ordinal)
@@ -393,7 +422,7 @@ public final class TableDef implements SchemaObject {
     /** Returns the active unique indexes that are older than the primary key and have its columns. */
     public List<IndexDef> indexesBeforeKey() {
         return uniqueIndexesOn(primaryKey).stream()
-                .filter(index -> index.isActive() && index.id() <= lastIndexBeforeKey)
+                .filter(index -> index.isActive() && index.isAlwaysUnique() && index.id() <= lastIndexBeforeKey)
                 .toList();
     }
 
@@ -448,7 +477,7 @@ public final class TableDef implements SchemaObject {
         return Stream.of(
                         indexes.stream().map(IndexDef::id),
                         checks.stream().map(CheckDef::id),
-                        jobs.stream().map(JobDef::id),
+                        jobs.stream().map(JobDef::id), triggers.stream().map(TriggerDef::id),
                         foreignKeys.stream().map(ForeignKeyDef::id))
                 .flatMap(ids -> ids)
                 .reduce(id, Math::max);
@@ -467,14 +496,14 @@ public final class TableDef implements SchemaObject {
                         .build();
     }
 
-    /** Returns whether a primary key, unique, check or foreign key constraint has the name. */
+    /** Returns whether a constraint of any kind has the name. */
     public boolean hasConstraint(String constraint) {
         return (hasPrimaryKey() && primaryKeyName.equals(constraint))
                 || indexes.stream()
                         .anyMatch(index ->
                                 index.isUniqueConstraint() && index.name().equals(constraint))
                 || checks.stream().anyMatch(check -> check.name().equals(constraint))
-                || foreignKeys.stream().anyMatch(key -> key.name().equals(constraint));
+                || foreignKeys.stream().anyMatch(key -> key.name().equals(constraint)) || triggers.stream().anyMatch(trigger -> constraint.equals(trigger.constraintName()));
     }
 
     /** Returns one of the {@link #storedIndexes}, or null. */
@@ -488,7 +517,7 @@ public final class TableDef implements SchemaObject {
     }
 
     /**
-     * Returns whether another version of this table has the same name, row format, columns, primary key and checks.
+     * Returns whether another version of this table has the same name, row format, columns, primary key, checks and triggers.
      * These are the properties that cannot change while another transaction writes to the table (I9).
      */
     public boolean hasSameDefinition(TableDef other) {
@@ -496,7 +525,7 @@ public final class TableDef implements SchemaObject {
                 || (layout().schemaId() == other.layout().schemaId()
                         && name().equals(other.name())
                         && (columns.equals(other.columns) || declaredColumns().equals(other.declaredColumns()))
-                        && primaryKey().equals(other.primaryKey())
+                        && primaryKey().equals(other.primaryKey()) && triggers.equals(other.triggers)
                         && (checks() == other.checks() || conditions().equals(other.conditions())));
     }
 
@@ -599,7 +628,7 @@ public final class TableDef implements SchemaObject {
             @Stored(15) List<RowSchemas.OldSchema> oldSchemas,
             @Stored(16) List<JobDef> jobs,
             @Stored(17) long completedJobId,
-            @Stored(20) long lastIndexBeforeKey)
+            @Stored(20) long lastIndexBeforeKey, @Stored(22) List<TriggerDef> triggers, @Stored(23) List<Long> disabledKeyIds)
             implements Supplier<TableDef> {
         StoredTable(TableDef table) {
             this(
@@ -620,7 +649,7 @@ public final class TableDef implements SchemaObject {
                     table.schemas.oldSchemas(),
                     table.jobs,
                     table.completedJobId,
-                    table.lastIndexBeforeKey);
+                    table.lastIndexBeforeKey, table.triggers, table.disabledKeyIds);
             for (RowSchemas.Column column : table.schemas.columns()) {
                 Object value = column.missingValue();
                 if (value != null) {
@@ -647,8 +676,7 @@ public final class TableDef implements SchemaObject {
                     .indexes(indexes)
                     .options(options)
                     .checks(checks)
-                    .foreignKeys(foreignKeys)
-                    .droppedColumnNumbers(droppedColumnNumbers)
+                    .foreignKeys(foreignKeys).triggers(triggers, disabledKeyIds).droppedColumnNumbers(droppedColumnNumbers)
                     .lastIndexBeforeKey(lastIndexBeforeKey)
                     .jobs(jobs, completedJobId)
                     .schemas(new RowSchemas(schemaId, lastColumnId, current, oldSchemas))
@@ -668,7 +696,9 @@ public final class TableDef implements SchemaObject {
         private SortedMap<String, String> options = Collections.emptySortedMap();
         private List<CheckDef> checks = List.of();
         private List<ForeignKeyDef> foreignKeys = List.of();
-        private List<Integer> droppedColumnNumbers = List.of();
+        private List<TriggerDef> triggers = List.of();
+private List<Long> disabledKeyIds = List.of();
+private List<Integer> droppedColumnNumbers = List.of();
         private List<JobDef> jobs = List.of();
         private long completedJobId;
         private @Nullable RowSchemas schemas;
@@ -722,6 +752,12 @@ public final class TableDef implements SchemaObject {
 
         public Builder foreignKeys(List<ForeignKeyDef> changed) {
             foreignKeys = changed;
+            return this;
+        }
+
+        public Builder triggers(List<TriggerDef> changed, List<Long> disabledKeys) {
+            triggers = changed;
+            disabledKeyIds = disabledKeys;
             return this;
         }
 

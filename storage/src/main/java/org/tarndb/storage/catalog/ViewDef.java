@@ -26,7 +26,7 @@ public record ViewDef(
         @Stored(3) List<ColumnDef> columns,
         @Stored(4) StoredSql query,
         @Stored(5) SortedMap<String, String> options,
-        @Stored(value = 6, nullable = true) @Nullable Source source)
+        @Stored(value = 6, nullable = true) @Nullable Source source, @Stored(7) List<TriggerDef> triggers)
         implements SchemaObject {
 
     public static final String CHECK_OPTION = "check_option";
@@ -54,12 +54,13 @@ public record ViewDef(
 
     public ViewDef {
         columns = List.copyOf(columns);
+triggers = List.copyOf(triggers);
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
     }
 
     /** Creates a read-only view without options. */
     public ViewDef(long id, ObjectName name, List<ColumnDef> columns, StoredSql query) {
-        this(id, name, columns, query, Collections.emptySortedMap(), null);
+        this(id, name, columns, query, Collections.emptySortedMap(), null, List.of());
     }
 
     @Override
@@ -130,11 +131,11 @@ public record ViewDef(
 
     @Override
     public ViewDef withName(ObjectName newName) {
-        return new ViewDef(id, newName, columns, query, options, source);
+        return new ViewDef(id, newName, columns, query, options, source, triggers);
     }
 
     public ViewDef withColumns(List<ColumnDef> newColumns) {
-        return new ViewDef(id, name, newColumns, query, options, source);
+        return new ViewDef(id, name, newColumns, query, options, source, triggers);
     }
 
     public ViewDef withColumn(int ordinal, ColumnDef column) {
@@ -150,12 +151,17 @@ public record ViewDef(
         return withColumn(ordinal, columns.get(ordinal).withDefault(null));
     }
 
-    public ViewDef withOptions(Map<String, String> newOptions) {
-        return new ViewDef(id, name, columns, query, new TreeMap<>(newOptions), source);
+    @Override
+public ViewDef withTriggers(List<TriggerDef> changed) {
+return new ViewDef(id, name, columns, query, options, source, changed);
+}
+
+public ViewDef withOptions(Map<String, String> newOptions) {
+        return new ViewDef(id, name, columns, query, new TreeMap<>(newOptions), source, triggers);
     }
 
     /** Returns a copy with other text for the same query. */
     public ViewDef withSql(String sql) {
-        return new ViewDef(id, name, columns, new StoredSql(sql, query.uses()), options, source);
+        return new ViewDef(id, name, columns, new StoredSql(sql, query.uses()), options, source, triggers);
     }
 }

@@ -90,6 +90,7 @@ public enum ErrorCode {
     DEPENDENT_OBJECTS(1206, "2BP01", false),
     RESTRICT_VIOLATION(1207, "23001", false),
     TRIGGERED_DATA_CHANGE(1208, "27000", false),
+    TRIGGER_PROTOCOL_VIOLATED(1209, "39P01", false),
     CHECK_OPTION_VIOLATION(1220, "44000", false),
     /** A value was supplied for a generated column or for an identity column that is GENERATED ALWAYS. */
     GENERATED_ALWAYS(1250, "428C9", false),

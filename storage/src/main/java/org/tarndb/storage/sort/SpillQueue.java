@@ -1,5 +1,8 @@
 package org.tarndb.storage.sort;
 
+import java.util.NoSuchElementException;
+import java.util.Iterator;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,7 +17,7 @@ import org.tarndb.storage.codec.ByteWriter;
  * and of byte strings. The distinct tags stay on the heap, so there must be few of them. Methods fail like those of
  * {@link SpillFile}. Not thread-safe.
  */
-public final class SpillQueue<T> {
+public final class SpillQueue<T> implements Iterable<SpillQueue.Item<T>> {
     private static final int OBJECT_BYTES = 32;
     private static final int BLOCK_BYTES = 64 << 10;
 
@@ -47,7 +50,12 @@ public final class SpillQueue<T> {
         return file == null && newest.isEmpty();
     }
 
-    /** Appends an item. The fields are not copied and must not be modified. */
+    /** Returns the estimated size of the items that have not spilled. */
+public long heapBytes() {
+return heapBytes;
+}
+
+/** Appends an item. The fields are not copied and must not be modified. */
     public void add(T tag, byte[] @Nullable ... fields) {
         Item<T> item = new Item<>(tag, fields);
         newest.add(item);
@@ -109,19 +117,58 @@ public final class SpillQueue<T> {
         return new Item<>(tag, fields);
     }
 
+    /** Reads the items, oldest first, without removing them. The queue must not change meanwhile. */
+    @Override
+    public Iterator<Item<T>> iterator() {
+        return new Iterator<>() {
+            private Iterator<Item<T>> items = file == null ? newest.iterator() : Collections.emptyIterator();
+            private @Nullable SpillFile unread = file;
+            private long offset;
+
+            @Override
+            public boolean hasNext() {
+                while (!items.hasNext() && unread != null) {
+                    if (offset < unread.size()) {
+                        byte[] bytes = unread.read(offset);
+                        offset += SpillFile.HEADER_BYTES + bytes.length;
+                        items = readBlock(new ByteReader(bytes, "temporary file")).iterator();
+                    } else {
+                        unread = null;
+                        items = newest.iterator();
+                    }
+                }
+                return items.hasNext();
+            }
+
+            @Override
+            public Item<T> next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                return items.next();
+            }
+        };
+    }
+
+    private List<Item<T>> readBlock(ByteReader block) {
+        List<Item<T>> items = new ArrayList<>();
+        while (block.getBoolean()) {
+            items.add(read(block));
+        }
+        return items;
+    }
+
     /** Removes all items, oldest first, and passes them to an action, which must not add to this queue. */
     public void drain(Consumer<Item<T>> action) {
-        try (SpillFile spilled = file) {
-            file = null;
-            for (long offset = 0; spilled != null && offset < spilled.size(); ) {
-                byte[] bytes = spilled.read(offset);
-                offset += SpillFile.HEADER_BYTES + bytes.length;
-                for (ByteReader block = new ByteReader(bytes, "temporary file"); block.getBoolean(); ) {
-                    action.accept(read(block));
-                }
+        if (file == null) {
+            newest.forEach(action);
+        } else {
+            try (SpillFile spilled = file) {
+                Iterator<Item<T>> items = iterator();
+                file = null;
+                items.forEachRemaining(action);
             }
         }
-        newest.forEach(action);
         newest.clear();
         tags.clear();
         heapBytes = 0;

@@ -22,7 +22,8 @@ import org.tarndb.txn.view.WriteSet;
  * @param builtIndexes prebuilt entries, by index ID, of indexes that the transaction creates or rebuilds. They cover
  *     the table's rows before the write set is applied, except for rows that the write set replaces and whose index
  *     expression fails. An index that is absent here is built when the changes are applied.
- * @param deferredKeys the deferred checks of NOT VALID foreign keys, which are not journaled
+ * @param deferredKeys the listed checks of deferred foreign keys, and the events of deferred triggers. They are not
+ *     journaled.
  */
 public record Changes(
         List<CatalogChange> catalogChanges,

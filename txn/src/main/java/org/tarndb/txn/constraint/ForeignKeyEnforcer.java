@@ -1,5 +1,8 @@
 package org.tarndb.txn.constraint;
 
+import org.tarndb.txn.trigger.StatementTriggers;
+import java.util.List;
+import org.tarndb.txn.trigger.StatementTriggers.Step;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,7 +33,8 @@ import org.tarndb.txn.view.WriteSet;
 
 /**
  * Foreign key enforcement for one statement. The row writer reports each change before applying it. At the end of the
- * statement it runs the referential actions and then the immediate checks. Not thread-safe.
+ * statement it runs the referential actions and then the immediate checks. Once triggers are involved, which could
+ * observe that order, the work of each row joins their queue instead. Not thread-safe.
  */
 public final class ForeignKeyEnforcer {
     /** The row operations that referential actions use. Rows must be locked with {@link #lockLatest} first. */
@@ -45,6 +49,9 @@ public final class ForeignKeyEnforcer {
         void delete(TableDef table, byte[] key, byte[] row);
 
         void update(TableDef table, byte[] key, byte[] row, byte[] newRow);
+
+        /** Returns the statement's triggers, or null if it has met none and {@code create} is false. */
+        @Nullable StatementTriggers triggers(boolean create);
     }
 
     private final RunningStatement statement;
@@ -54,9 +61,16 @@ public final class ForeignKeyEnforcer {
     private final Map<Long, ForeignKeyMapping> lockedMappings = new HashMap<>(4);
     private final PendingKeys addedReferences;
     private final PendingKeys removedKeys;
+    private final ActionTarget target;
+    private final boolean inReplicaRole;
+
+    /** The steps for {@link StatementTriggers}, by foreign key and kind of work. */
+    private final Map<List<?>, Step> steps = new HashMap<>(0);
 
     public ForeignKeyEnforcer(RunningStatement statement, ActionTarget target) {
         this.statement = statement;
+this.target = target;
+this.inReplicaRole = statement.transaction().evaluator().isReplica();
         this.addedReferences = new PendingKeys(statement, false);
         this.removedKeys = new PendingKeys(statement, true);
         this.checks = new ReferenceChecks(statement);
@@ -85,16 +99,61 @@ public final class ForeignKeyEnforcer {
     }
 
     public void beforeInsert(TableDef table, byte[] row) {
+listChecksIfDisabled(table);
         trackReferences(table, null, null, row);
     }
 
     public void beforeUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+listChecksIfDisabled(table);
         trackKeyRemoval(table, key, oldRow, newRow);
         trackReferences(table, key, oldRow, newRow);
     }
 
     public void beforeDelete(TableDef table, byte[] key, byte[] oldRow) {
+        listChecksIfDisabled(table);
         trackKeyRemoval(table, key, oldRow, null);
+    }
+
+    private boolean isDisabled(TableDef table, ForeignKeyDef key) {
+        return inReplicaRole || table.disabledKeyIds().contains(key.id());
+    }
+
+    /** Lists the deferred checks so far before the first unchecked row, after which the write set cannot yield them. */
+    private void listChecksIfDisabled(TableDef table) {
+        ConstraintModes modes = statement.transaction().constraintModes();
+        if ((inReplicaRole || !table.disabledKeyIds().isEmpty()) && !modes.listsAllChecks()) {
+            ForeignKeyEnforcer earlier = new ForeignKeyEnforcer(statement, target);
+            earlier.collectAll(modes::isDeferred, true);
+            statement.transaction().setConstraintModes(modes.listingChecks());
+            earlier.addedReferences.drain(addedReferences::defer);
+            earlier.removedKeys.drain(removedKeys::defer);
+        }
+    }
+
+    /** Schedules the check of a key that a row of a table gains or loses. */
+    private void scheduleCheck(TableDef table, ForeignKeyMapping mapping, byte[] key, boolean removed) {
+        StatementTriggers triggers = target.triggers(false);
+        if (triggers == null) {
+            (removed ? removedKeys : addedReferences).add(mapping, key);
+            return;
+        }
+        Step step = removed
+                ? item -> checks.requireUnreferenced(mapping, item.get(0), false)
+                : item -> checks.requireKeyVisible(mapping, item.get(0));
+        triggers.addKeyStep(table, steps.computeIfAbsent(List.of(mapping.key().id(), removed), id -> step), key);
+    }
+
+    private void scheduleAction(TableDef table, KeyRemoval removal) {
+        StatementTriggers triggers = target.triggers(false);
+        if (triggers == null) {
+            actions.add(removal);
+            return;
+        }
+        ForeignKeyMapping mapping = removal.mapping();
+        Step step = steps.computeIfAbsent(
+                List.of(mapping.key().id()),
+                id -> item -> actions.run(new KeyRemoval(mapping, item.get(0), item.get(1), item.getOrNull(2))));
+        triggers.addKeyStep(table, step, removal.key(), removal.rowId(), removal.newRow());
     }
 
     /** Returns the key that a row had when the statement began. Call before changing its primary key. */
@@ -109,8 +168,11 @@ public final class ForeignKeyEnforcer {
 
     private void trackReferences(TableDef table, byte @Nullable [] rowKey, byte @Nullable [] oldRow, byte[] newRow) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
+            if (isDisabled(table, foreignKey)) {
+                continue;
+            }
             ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
-            boolean notValid = foreignKey.state() == ForeignKeyState.NOT_VALID;
+            boolean notValid = statement.transaction().constraintModes().listsChecksOf(foreignKey);
             // As in PostgreSQL, only a transaction's first update of a row can keep a missing reference.
             if (rowKey != null
                     && oldRow != null
@@ -128,18 +190,24 @@ public final class ForeignKeyEnforcer {
             if (key != null
                     && (notValid || !statement.transaction().constraintModes().isDeferred(foreignKey))) {
                 ForeignKeyMapping locked = lockTables(mapping);
-                if (locked != null) {
-                    addedReferences.addOrDefer(locked, key);
+                if (locked != null && !addedReferences.defer(locked, key)) {
+scheduleCheck(table, locked, key, false);
                 }
             }
         }
     }
 
     private void trackKeyRemoval(TableDef table, byte[] rowKey, byte[] oldRow, byte @Nullable [] newRow) {
-        for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
+        List<ForeignKeyReference> references = statement.catalog().referencesTo(table.id());
+        for (ForeignKeyReference reference : references) {
+            if (!reference.table().triggers().isEmpty()) {
+                target.triggers(true);
+            }
+        }
+        for (ForeignKeyReference reference : references) {
             ForeignKeyMapping mapping = mapping(reference);
             byte[] key = mapping.keyOf(oldRow);
-            if (key == null || (newRow != null && keepsKey(mapping, key, oldRow, newRow))) {
+            if (key == null || isDisabled(table, reference.key()) || (newRow != null && keepsKey(mapping, key, oldRow, newRow))) {
                 continue;
             }
             mapping = lockTables(mapping);
@@ -147,13 +215,12 @@ public final class ForeignKeyEnforcer {
                 continue;
             }
             KeyRemoval removal = new KeyRemoval(mapping, key, originalKey(table, rowKey), newRow);
-            if (removal.action() == ReferentialAction.SET_DEFAULT) {
-                removedKeys.add(mapping, key); // The default may be that key. PostgreSQL never defers this check.
-            } else {
-                removedKeys.addOrDefer(mapping, key);
-            }
             if (removal.action() != ReferentialAction.NO_ACTION) {
-                actions.add(removal);
+                scheduleAction(table, removal);
+            }
+            // The default may be the removed key. PostgreSQL never defers this check.
+            if (removal.action() == ReferentialAction.SET_DEFAULT || !removedKeys.defer(mapping, key)) {
+                scheduleCheck(table, mapping, key, true);
             }
         }
     }
@@ -267,7 +334,7 @@ public final class ForeignKeyEnforcer {
     }
 
     /**
-     * Runs the deferred checks of a NOT VALID foreign key, before the encoding of its keys changes.
+     * Runs the listed checks of a deferred foreign key, before the encoding of its keys changes.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
@@ -287,7 +354,7 @@ public final class ForeignKeyEnforcer {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
             if (filter.test(foreignKey)) {
                 ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
-                if (foreignKey.state() == ForeignKeyState.NOT_VALID) {
+                if (statement.transaction().constraintModes().listsChecksOf(foreignKey)) {
                     addedReferences.addDeferred(mapping);
                 } else if (!skipsChecked || !collectSinceLastCheck(mapping, false)) {
                     collectAddedReferences(mapping, writeSet);
@@ -296,7 +363,7 @@ public final class ForeignKeyEnforcer {
         }
         for (ForeignKeyReference reference : catalog.referencesTo(table.id())) {
             if (filter.test(reference.key())) {
-                if (reference.key().state() == ForeignKeyState.NOT_VALID) {
+                if (statement.transaction().constraintModes().listsChecksOf(reference.key())) {
                     removedKeys.addDeferred(mapping(reference));
                 } else if (!skipsChecked || !collectSinceLastCheck(mapping(reference), true)) {
                     collectRemovedKeys(mapping(reference), writeSet);

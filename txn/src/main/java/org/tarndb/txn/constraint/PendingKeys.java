@@ -1,5 +1,6 @@
 package org.tarndb.txn.constraint;
 
+import org.tarndb.txn.statement.ConstraintModes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -32,11 +33,10 @@ final class PendingKeys {
         this.queue = statement.newQueue();
     }
 
-    /** Adds a key unless its check is deferred. */
-    void addOrDefer(ForeignKeyMapping mapping, byte[] key) {
-        if (!statement.transaction().constraintModes().isDeferred(mapping.key())) {
-            add(mapping, key);
-        } else if (mapping.key().state() == ForeignKeyState.NOT_VALID) {
+    /** Returns whether the check of a key is deferred, and if necessary lists it in the transaction. */
+    boolean defer(ForeignKeyMapping mapping, byte[] key) {
+        ConstraintModes modes = statement.transaction().constraintModes();
+        if (modes.isDeferred(mapping.key()) && modes.listsChecksOf(mapping.key())) {
             // The write set cannot tell new violations from old ones, so the transaction keeps the key.
             StoreEditor keys = statement.changes().deferredKeys().edit();
             keys.put(
@@ -45,11 +45,12 @@ final class PendingKeys {
                             .put(key)
                             .array(),
                     SortedStore.NO_VALUE);
-            setDeferred(statement.spillIfLarge(mapping.referencing(), keys));
-        }
+            statement.setDeferredKeys(mapping.referencing(), keys);
+}
+return modes.isDeferred(mapping.key());
     }
 
-    /** Moves the deferred keys of a NOT VALID foreign key from the transaction to this queue. */
+    /** Moves the listed keys of a foreign key from the transaction to this queue. */
     void addDeferred(ForeignKeyMapping mapping) {
         byte[] prefix = prefix(mapping);
         SortedStore deferred = statement.changes().deferredKeys();
@@ -60,17 +61,13 @@ final class PendingKeys {
             remaining.remove(key);
             remaining = statement.spillIfLarge(mapping.referencing(), remaining);
         }
-        setDeferred(remaining);
+        statement.setDeferredKeys(mapping.referencing(), remaining);
     }
 
     private byte[] prefix(ForeignKeyMapping mapping) {
         return ByteBuffer.allocate(Long.BYTES)
                 .putLong(removed ? ~mapping.key().id() : mapping.key().id())
                 .array();
-    }
-
-    private void setDeferred(StoreEditor keys) {
-        statement.transaction().setChanges(statement.changes().withDeferredKeys(keys.build()));
     }
 
     void add(ForeignKeyMapping mapping, byte[] key) {

@@ -81,12 +81,19 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
     }
 
     private static List<Integer> primaryKey(TableDef table) {
+        if (!table.hasPrimaryKey() && table.declaredPrimaryKey() != null) {
+            throw deferrableError(table);
+        }
         if (!table.hasPrimaryKey()) {
             throw new TarnException(
                     ErrorCode.UNDEFINED_OBJECT,
                     "there is no primary key for referenced table \"" + table.name() + "\"");
         }
         return table.primaryKey();
+    }
+
+    private static TarnException deferrableError(TableDef table) {
+        return new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "a foreign key cannot reference a deferrable key of " + table.describe());
     }
 
     private static List<Integer> ordinals(TableDef table, ForeignKeySpec spec) {
@@ -107,9 +114,12 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
     private static IndexDef uniqueIndex(TableDef table, List<Integer> referenced, ForeignKeySpec spec) {
         List<IndexDef> candidates = table.uniqueIndexesOn(referenced);
         for (IndexDef index : candidates) {
-            if (index.isActive()) {
+            if (index.isActive() && index.isAlwaysUnique()) {
                 return index;
             }
+        }
+        if (candidates.stream().anyMatch(IndexDef::isActive)) {
+            throw deferrableError(table);
         }
         if (!candidates.isEmpty()) {
             throw new TarnException(

@@ -1,5 +1,7 @@
 package org.tarndb.txn.constraint;
 
+import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.txn.trigger.StatementTriggers;
 import java.nio.ByteBuffer;
 import java.time.ZoneOffset;
 import java.util.Arrays;
@@ -106,7 +108,7 @@ final class ReferentialActions {
         return true;
     }
 
-    private void run(KeyRemoval removal) {
+    void run(KeyRemoval removal) {
         statement.throwIfCancelled();
         if (removal.action() == ReferentialAction.RESTRICT) {
             checks.requireUnreferenced(removal.mapping, removal.key, true);
@@ -122,10 +124,21 @@ final class ReferentialActions {
         ForeignKeyMapping mapping = table == removal.mapping.referencing()
                 ? removal.mapping
                 : ForeignKeyMapping.of(statement.catalog(), new ForeignKeyReference(table, key));
+        StatementTriggers.Operation triggers = table.triggers().isEmpty()
+                ? null
+                : Objects.requireNonNull(target.triggers(true))
+                        .begin(table, removal.deletesRows() ? TriggerDef.Event.DELETE : TriggerDef.Event.UPDATE, key.columns(), true);
         RowLookup rows = mapping.rowsReferencing(removal.key);
-        if (rows == null) {
-            return;
+        if (rows != null) {
+            changeRows(mapping, removal, rows, triggers);
         }
+        if (triggers != null) {
+            triggers.end();
+        }
+    }
+
+    private void changeRows(ForeignKeyMapping mapping, KeyRemoval removal, RowLookup rows, StatementTriggers.@Nullable Operation triggers) {
+        TableDef table = mapping.referencing();
         LockMode mode = removal.deletesRows() ? LockMode.KEY_WRITE : LockMode.WRITE;
         // A row that has changed during the wait may now reference the key under a new primary key.
         for (AtomicBoolean search = new AtomicBoolean(true); search.getAndSet(false); ) {
@@ -136,7 +149,7 @@ final class ReferentialActions {
                     search.set(true);
                 }
                 if (current != null && isMatching(mapping, removal, found.key(), current)) {
-                    applyAction(mapping, removal, found.key(), current);
+                    applyAction(mapping, removal, found.key(), current, triggers);
                 }
             });
         }
@@ -159,12 +172,28 @@ final class ReferentialActions {
                 .array();
     }
 
-    private void applyAction(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
-        TableDef table = mapping.referencing();
-        if (removal.deletesRows()) {
-            target.delete(table, key, current);
-            return;
+    private void applyAction(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current, StatementTriggers.@Nullable Operation triggers) {
+        @Nullable Object[] oldValues = triggers != null && triggers.hasBeforeRow() ? triggers.valuesOf(current) : null;
+        @Nullable Object[] values = removal.deletesRows() ? null : newValues(mapping, removal, key, current, oldValues);
+        if (triggers != null && oldValues != null) {
+            values = triggers.beforeRow(oldValues, values);
+            if (values == null) {
+                return;
+            }
         }
+        byte[] newRow = values == null || removal.deletesRows() ? null : encode(mapping, removal, key, values.clone(), oldValues != null);
+        if (newRow == null) {
+            target.delete(mapping.referencing(), key, current);
+        } else {
+            target.update(mapping.referencing(), key, current, newRow);
+        }
+        if (triggers != null) {
+            triggers.afterRow(current, newRow);
+        }
+    }
+
+    private @Nullable Object[] newValues(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current, @Nullable Object @Nullable [] decoded) {
+        TableDef table = mapping.referencing();
         byte[] newKey = removal.newRow == null ? null : mapping.keyOf(removal.newRow);
         if (newKey != null && removal.action() == ReferentialAction.CASCADE) {
             long id = mapping.key().id();
@@ -172,7 +201,7 @@ final class ReferentialActions {
         }
         List<Integer> columns = mapping.key().columns();
         @Nullable Object[] references = newReferences(mapping, removal);
-        @Nullable Object[] values = table.layout().decodeInline(current);
+        @Nullable Object[] values = decoded != null ? decoded.clone() : table.layout().decodeInline(current);
         // Generated columns may read any value.
         for (int i = 0; i < values.length; i++) {
             if (values[i] instanceof LargeValue && table.columns().stream().anyMatch(ColumnDef::isGenerated)) {
@@ -180,30 +209,24 @@ final class ReferentialActions {
             }
         }
         for (int i = 0; i < references.length; i++) {
-            ColumnDef column = table.columns().get(columns.get(i));
-            if (references[i] == null && !column.nullable()) {
-                throw mapping.notNullError(column, key);
-            }
             values[columns.get(i)] = references[i];
         }
-        boolean evaluates =
-                table.columns().stream().anyMatch(column -> column.isGenerated() || column.domain() != null);
-        target.update(
-                table,
-                key,
-                current,
-                evaluates
-                        ? statement
-                                .transaction()
-                                .evaluator()
-                                .generate(
-                                        statement.catalog(),
-                                        table,
-                                        removal.action() == ReferentialAction.CASCADE
-                                                ? mapping.columnsOfOtherDomains()
-                                                : columns,
-                                        values)
-                        : table.layout().encode(values));
+        return values;
+    }
+
+    private byte[] encode(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, @Nullable Object[] values, boolean fromTrigger) {
+        TableDef table = mapping.referencing();
+        List<Integer> columns = mapping.key().columns();
+        for (int ordinal : columns) {
+            if (values[ordinal] == null && !table.columns().get(ordinal).nullable()) {
+                throw mapping.notNullError(table.columns().get(ordinal), key);
+            }
+        }
+        if (!fromTrigger && table.columns().stream().noneMatch(column -> column.isGenerated() || column.domain() != null)) {
+            return table.layout().encode(values);
+        }
+        List<Integer> assigned = removal.action() == ReferentialAction.CASCADE ? mapping.columnsOfOtherDomains() : columns;
+        return statement.transaction().evaluator().generate(statement.catalog(), table, assigned, values);
     }
 
     private @Nullable Object[] newReferences(ForeignKeyMapping mapping, KeyRemoval removal) {

@@ -1,5 +1,7 @@
 package org.tarndb.txn.ddl;
 
+import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.catalog.ViewDef;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -397,6 +399,21 @@ public sealed interface CatalogChange {
         /** Returns whether the table gets new rows, from the write set or from a job's copy. */
         public boolean isRewrite() {
             return change instanceof TableChange.Rewrite;
+        }
+    }
+
+    /**
+     * Replaces all triggers of a table or view.
+     *
+     * @param disabledKeyIds see {@link TableDef#disabledKeyIds}
+     */
+    @Stored(55)
+    record SetTriggers(@Stored(1) long relationId, @Stored(2) List<TriggerDef> triggers, @Stored(3) List<Long> disabledKeyIds) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withObject(catalog.object(relationId) instanceof ViewDef view
+                    ? view.withTriggers(triggers)
+                    : requireTable(catalog, relationId).toBuilder().triggers(triggers, disabledKeyIds).build());
         }
     }
 

@@ -152,16 +152,10 @@ public sealed interface TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             TableDef renamed = TableAlterations.withConstraintName(table, oldName, name);
-            if (!hasConstraint(renamed)) {
+            if (!renamed.hasConstraint(name)) {
                 throw conflict(table, "Constraint \"" + oldName + "\" was dropped.");
             }
             return renamed;
-        }
-
-        private boolean hasConstraint(TableDef table) {
-            return table.primaryKeyName().equals(name)
-                    || table.checks().stream().anyMatch(check -> check.name().equals(name))
-                    || table.foreignKeys().stream().anyMatch(key -> key.name().equals(name));
         }
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.storage.catalog.Deferral;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -87,9 +88,27 @@ public final class ConstraintEditor {
         }
     }
 
+    /** Throws INVALID_TABLE_DEFINITION if a table has a primary key. */
+public static void requireNoPrimaryKey(TableDef table) {
+        IndexDef key = table.declaredPrimaryKey();
+        if (key != null) {
+            throw new TarnException(ErrorCode.INVALID_TABLE_DEFINITION, "multiple primary keys for table \"" + table.name() + "\" are not allowed")
+                    .withDetail("The existing primary key is \"" + key.name() + "\".");
+        }
+    }
+
+    /** Changes when a foreign key is checked, blocking the writers of both tables. */
+    public void setDeferral(TableDef table, ForeignKeyDef key, Deferral deferral) {
+        lockBothTables(new ForeignKeyReference(table, key));
+        statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key.withDeferral(deferral)));
+    }
+
     /** Adds a UNIQUE constraint, blocking writers. Throws UNIQUE_VIOLATION, DUPLICATE_TABLE or DUPLICATE_OBJECT. */
     public void addUnique(TableDef planned, IndexSpec spec) {
         schema.lockToScan(planned);
+        if (spec.shape().primary()) {
+            requireNoPrimaryKey(statement.currentTable(planned));
+        }
         schema.reserveName(new ObjectName(planned.name().schema(), spec.name()));
         reserveConstraintName(planned, spec.name());
         schema.indexes().createIndex(planned, spec);
@@ -282,7 +301,8 @@ public final class ConstraintEditor {
         reserveConstraintName(table, newName);
     }
 
-    void reserveConstraintName(TableDef table, String name) {
+    /** Locks the name of a new constraint. Throws DUPLICATE_OBJECT. */
+public void reserveConstraintName(TableDef table, String name) {
         statement.lock(CatalogLocks.ofConstraint(new ObjectName(table.name().schema(), name)), LockMode.EXCLUSIVE);
         Predicate<Catalog> isFree = catalog -> catalog.findPart(table.id(), Namespace.CONSTRAINT, name) == null;
         if (!isFree.test(statement.catalog(isFree))) {

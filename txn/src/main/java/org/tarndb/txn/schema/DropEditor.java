@@ -106,12 +106,17 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
         } else if (address.kind() == ObjectKind.PUBLISHED_TABLE) {
             schema.publications().removeTable(address.name(), requireNonNull(catalog.table(address.part())));
         } else {
-            statement.changeCatalog(CatalogChange.drop(catalog.containerOf(address)));
+            schema.requireNoPendingEvents(catalog.containerOf(address));
+statement.changeCatalog(CatalogChange.drop(catalog.containerOf(address)));
         }
     }
 
     private void removePart(SchemaObject container, ObjectAddress address) {
         long part = address.part();
+        if (address.kind() == ObjectKind.TRIGGER) {
+            schema.setTriggers(container, container.triggers().stream().filter(trigger -> trigger.id() != part).toList());
+            return;
+        }
         if (!(container instanceof TableDef table)) {
             schema.replaceObject(container.withoutPart(part));
             return;

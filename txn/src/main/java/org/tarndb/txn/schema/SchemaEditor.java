@@ -1,5 +1,9 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.storage.catalog.TriggerDef;
+import java.util.Comparator;
+import org.tarndb.txn.trigger.DeferredTriggers;
+import org.tarndb.storage.type.SqlType;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -325,6 +329,25 @@ public final class SchemaEditor {
         return new DropEditor(statement, this).drop(targets, cascade);
     }
 
+    /** Replaces the triggers of a table or view whose writers are excluded. */
+    public void setTriggers(SchemaObject relation, List<TriggerDef> triggers) {
+        setTriggers(relation, triggers, relation instanceof TableDef table ? table.disabledKeyIds() : List.of());
+    }
+
+    /** Replaces the triggers and the {@linkplain TableDef#disabledKeyIds disabled foreign keys}. */
+    public void setTriggers(SchemaObject relation, List<TriggerDef> triggers, List<Long> disabledKeyIds) {
+        statement.changeCatalog(new CatalogChange.SetTriggers(
+                relation.id(),
+                triggers.stream().sorted(Comparator.comparing(TriggerDef::name, SqlType.TEXT::compare)).toList(),
+                disabledKeyIds));
+    }
+
+    /** Throws OBJECT_IN_USE if an enclosing statement uses a table, or deferred triggers are pending for it. */
+    public void requireNoPendingEvents(SchemaObject table) {
+        statement.requireUnusedByOuter(table.id());
+        new DeferredTriggers(statement).requireNone(table);
+    }
+
     /** Sets a comment, or removes it if the text is null. */
     public void setComment(ObjectAddress address, @Nullable String text) {
         statement.changeCatalog(new CatalogChange.SetComment(address, text));
@@ -414,7 +437,8 @@ public final class SchemaEditor {
             if (statement.defers(table.id())) {
                 requireBlocking("TRUNCATE needs its locks at once.");
             }
-            statement.requireUnaltered(table);
+            requireNoPendingEvents(table);
+statement.requireUnaltered(table);
             for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
                 if (tables.stream()
                         .noneMatch(listed -> listed.id() == reference.table().id())) {

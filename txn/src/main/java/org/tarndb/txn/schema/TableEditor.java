@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.storage.catalog.IndexDef;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -119,7 +120,8 @@ final class TableEditor {
                 && changed.shapes().isEmpty()) {
             return;
         }
-        if (column.nullable() && table.primaryKey().contains(ordinal)) {
+        IndexDef key = table.declaredPrimaryKey();
+        if (column.nullable() && key != null && key.shape().ordinals().contains(ordinal)) {
             throw new TarnException(
                     ErrorCode.INVALID_TABLE_DEFINITION,
                     "column \"" + column.name() + "\" is in the primary key of table \"" + table.name() + "\"");
@@ -222,6 +224,7 @@ final class TableEditor {
             TableChange.Rewrite change,
             TableAlteration.@Nullable ChangeType changed) {
         TableRewriter.requireNoBuild(table);
+schema.requireNoPendingEvents(table);
         TableAlteration.Using using = changed == null ? null : changed.using();
         DdlRecorder recorder = statement.recorder();
         JobDef.Environment environment = JobPlanner.environment(
@@ -297,13 +300,8 @@ final class TableEditor {
     }
 
     private void changePrimaryKey(TableDef table, TableAlteration.ChangePrimaryKey changed) {
-        if (table.hasPrimaryKey() && !changed.columns().isEmpty()) {
-            throw new TarnException(
-                            ErrorCode.INVALID_TABLE_DEFINITION,
-                            "multiple primary keys for table \"" + table.name() + "\" are not allowed")
-                    .withDetail("The existing primary key is \"" + table.primaryKeyName() + "\".");
-        }
         if (!changed.columns().isEmpty()) {
+            ConstraintEditor.requireNoPrimaryKey(table);
             schema.reserveName(new ObjectName(table.name().schema(), changed.name()));
             schema.constraints().reserveConstraintName(table, changed.name());
         }

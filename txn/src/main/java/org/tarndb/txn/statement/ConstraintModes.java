@@ -1,5 +1,7 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.storage.catalog.ForeignKeyState;
+import org.tarndb.storage.catalog.Deferral;
 import java.lang.ref.SoftReference;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,7 +13,7 @@ import org.tarndb.txn.commit.Changes;
 /** A transaction's SET CONSTRAINTS state (ISO/IEC 9075-2, subclause 19.4). Immutable. */
 public final class ConstraintModes {
     /** Every constraint has its declared initial mode. */
-    public static final ConstraintModes INITIAL = new ConstraintModes(null, Map.of(), Map.of());
+    public static final ConstraintModes INITIAL = new ConstraintModes(null, Map.of(), Map.of(), false);
 
     private static final long ALL_KEYS = -1;
 
@@ -26,8 +28,10 @@ public final class ConstraintModes {
      */
     private final Map<Long, SoftReference<Changes>> checked;
 
-    private ConstraintModes(
-            @Nullable Boolean all, Map<Long, Boolean> byKey, Map<Long, SoftReference<Changes>> checked) {
+    private final boolean listsChecks;
+
+    private ConstraintModes(@Nullable Boolean all, Map<Long, Boolean> byKey, Map<Long, SoftReference<Changes>> checked, boolean listsChecks) {
+        this.listsChecks = listsChecks;
         this.all = all;
         this.byKey = Map.copyOf(byKey);
         this.checked = Map.copyOf(checked);
@@ -36,20 +40,34 @@ public final class ConstraintModes {
     /** Returns the modes after SET CONSTRAINTS ALL, which checks the changes unless it defers. */
     public ConstraintModes withAll(boolean deferred, Changes changes) {
         return new ConstraintModes(
-                deferred, Map.of(), deferred ? checked : Map.of(ALL_KEYS, new SoftReference<>(changes)));
-    }
+                deferred, Map.of(), deferred ? checked : Map.of(ALL_KEYS, new SoftReference<>(changes)), listsChecks);
+}
 
     /** Returns the modes after SET CONSTRAINTS for specific keys, which checks the changes unless it defers. */
-    public ConstraintModes with(Collection<ForeignKeyDef> keys, boolean deferred, Changes changes) {
+    public ConstraintModes with(Collection<Deferral.Constraint> keys, boolean deferred, Changes changes) {
         Map<Long, Boolean> changed = new HashMap<>(byKey);
         Map<Long, SoftReference<Changes>> nowChecked = new HashMap<>(checked);
-        for (ForeignKeyDef key : keys) {
+        for (Deferral.Constraint key : keys) {
             changed.put(key.id(), deferred);
             if (!deferred) {
                 nowChecked.put(key.id(), new SoftReference<>(changes));
             }
         }
-        return new ConstraintModes(all, changed, nowChecked);
+        return new ConstraintModes(all, changed, nowChecked, listsChecks);
+    }
+
+    /** Returns the modes of a transaction that has written rows while foreign keys were disabled. */
+    public ConstraintModes listingChecks() {
+        return new ConstraintModes(all, byKey, checked, true);
+    }
+
+    public boolean listsAllChecks() {
+        return listsChecks;
+    }
+
+    /** Returns whether the write set may hold accepted violations of a key, so that its deferred checks are listed. */
+    public boolean listsChecksOf(ForeignKeyDef key) {
+        return listsChecks || key.state() == ForeignKeyState.NOT_VALID;
     }
 
     /** Returns earlier changes of the transaction that have been checked against a key, or null. */
@@ -59,11 +77,11 @@ public final class ConstraintModes {
     }
 
     /** Returns whether the key is checked at commit rather than at the end of each statement. */
-    public boolean isDeferred(ForeignKeyDef key) {
-        if (!key.deferrable()) {
+    public boolean isDeferred(Deferral.Constraint key) {
+ if (!key.deferral().isDeferrable()) {
             return false;
         }
         Boolean override = byKey.isEmpty() ? all : byKey.getOrDefault(key.id(), all);
-        return override == null ? key.initiallyDeferred() : override;
+        return override == null ? key.deferral().isInitiallyDeferred() : override;
     }
 }

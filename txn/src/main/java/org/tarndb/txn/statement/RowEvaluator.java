@@ -42,6 +42,15 @@ public interface RowEvaluator {
         return 0;
     }
 
+    /** Returns whether {@code session_replication_role} is {@code replica}. */
+    default boolean isReplica() {
+        return false;
+    }
+
+    default TriggerEvaluator triggers() {
+        throw TarnException.internal("no trigger evaluator");
+    }
+
     /** Returns the compiled constraints of a table that has CHECK constraints. */
     RowCheck checkOf(TableDef table);
 

@@ -303,13 +303,16 @@ public final class RunningStatement {
                 || lock(key, mode, wait);
     }
 
+    /** Locks a key like {@link #lockKey}, unless that requires a wait for the key. */
+    public boolean tryLockKey(TableDef table, LockKey key, LockMode mode) {
+        LockEscalation escalation = transaction.escalation();
+        LockMode tableMode = LockEscalation.tableMode(mode);
+        return escalation.covers(table, tableMode) || escalation.escalate(this, table, tableMode) || lock(key, mode, LockWait.SKIP_LOCKED);
+    }
+
     /** Locks a row for an insert. If only locking queries block that, first runs a check for a duplicate. */
     public void lockToInsert(TableDef table, LockKey row, Runnable duplicateCheck) {
-        LockEscalation escalation = transaction.escalation();
-        LockMode tableMode = LockEscalation.tableMode(LockMode.WRITE);
-        if (escalation.covers(table, tableMode)
-                || escalation.escalate(this, table, tableMode)
-                || lock(row, LockMode.WRITE, LockWait.SKIP_LOCKED)) {
+        if (tryLockKey(table, row, LockMode.WRITE)) {
             return;
         }
         int lockCount = transaction.owner().heldCount();
@@ -698,6 +701,11 @@ public final class RunningStatement {
     /** Creates a queue for work that is due at the end of the statement. */
     public <T> SpillQueue<T> newQueue() {
         return new SpillQueue<>(transaction::statementFiles, transaction.sorts().scratchBytes());
+    }
+
+    /** Replaces {@link Changes#deferredKeys} after a change that concerns a table. */
+    public void setDeferredKeys(TableDef table, StoreEditor keys) {
+        transaction.setChanges(changes().withDeferredKeys(spillIfLarge(table, keys).build()));
     }
 
     /** Spills an auxiliary store about a table's rows if it is large, and returns the editor to continue with. */

@@ -92,6 +92,10 @@ public final class TransactionState extends ActiveTransaction {
 
     private long keyMoveBytes;
     private long sideEffects;
+private long lastEventNumber;
+
+/** The sum of the running statements' {@link StatementFrame#eventBytes}. */
+private long eventBytes;
     /** The key moves since the read snapshot. */
     private KeyMoves.@Nullable Reader snapshotMoves;
 
@@ -390,7 +394,19 @@ public final class TransactionState extends ActiveTransaction {
         WriteSet now = changed.writeSet();
         long bytesBefore = before.bytes();
         long replaced = bytesBefore == 0 ? 0 : bytesBefore + now.writtenBytes() - before.writtenBytes() - now.bytes();
-        return changed.bytes() + Math.max(0, Math.min(bytesBefore, replaced)) + lockBytes();
+        return changed.bytes() + Math.max(0, Math.min(bytesBefore, replaced)) + lockBytes() + eventBytes;
+    }
+
+    /** Accounts for the trigger events of the running statement until it ends. Throws OUT_OF_MEMORY. */
+    public void setEventBytes(long bytes) {
+        eventBytes += bytes - Objects.requireNonNull(frame).eventBytes;
+        frame.eventBytes = bytes;
+        reserveMemory(0);
+    }
+
+    /** Returns a number that orders the transaction's deferred trigger events. */
+    public long nextEventNumber() {
+        return ++lastEventNumber;
     }
 
     long lockBytes() {
@@ -569,6 +585,7 @@ public final class TransactionState extends ActiveTransaction {
     /** Pops the innermost frame and deletes its temporary files. */
     public void endStatement(StatementFrame ended) {
         frame = ended.outer;
+eventBytes -= ended.eventBytes;
         if (ended.files != null) {
             ended.files.deleteAll();
         }

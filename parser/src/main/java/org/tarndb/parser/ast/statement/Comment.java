@@ -6,8 +6,8 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
 /**
- * {@code COMMENT ON}. For a column or constraint, {@code name} is the table and {@code member} is the column or
- * constraint.
+ * {@code COMMENT ON}. For a column, constraint or trigger, {@code name} is the table and {@code member} is that
+ * part.
  */
 public record Comment(
         ObjectType type,

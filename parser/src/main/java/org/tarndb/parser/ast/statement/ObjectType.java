@@ -14,5 +14,6 @@ public enum ObjectType {
     ROUTINE,
     INDEX,
     COLUMN,
+    TRIGGER,
     CONSTRAINT
 }

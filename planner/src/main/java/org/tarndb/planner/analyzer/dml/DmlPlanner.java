@@ -211,22 +211,8 @@ public final class DmlPlanner {
         return new OnConflict(
                 planner.context().withFixedLiterals(() -> inference.infer(clause, scope.from())),
                 action,
-                updateMode(action));
-    }
-
-    /** Chooses the mode from the assigned columns, as PostgreSQL does, because a later upgrade could deadlock. */
-    private @Nullable LockMode updateMode(Action action) {
-        if (action.kind() == Action.Kind.NOTHING) {
-            return null;
-        }
-        return action.values().stream().anyMatch(value -> isKey(value.ordinal())) ? LockMode.KEY_WRITE : LockMode.WRITE;
-    }
-
-    private boolean isKey(int ordinal) {
-        return table.primaryKey().contains(ordinal)
-                || table.entries().stream()
-                        .anyMatch(index -> index.index().unique() && !index.isComputed() && index.usesColumn(ordinal));
-    }
+                action.kind() == Action.Kind.NOTHING ? null : action.updateMode(table));
+}
 
     private TableModify update(Update node) {
         return modify(

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.txn.ddl.IndexSpec;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayDeque;
@@ -86,10 +88,13 @@ final class AlterTableExecutor {
         LockMode mode = node.online() == null
                         && node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
                 ? LockMode.SHARE_UPDATE_EXCLUSIVE
-                : LockMode.ACCESS_EXCLUSIVE;
+                : node.actions().stream().allMatch(AlterTableAction.SetTriggerMode.class::isInstance) ? LockMode.SHARE_ROW_EXCLUSIVE : LockMode.ACCESS_EXCLUSIVE;
         SchemaObject target = ddl.lock(node.table(), ddl.actualType(node.table(), node.type()), node.ifExists(), mode);
         if (target == null) {
             return;
+        }
+        if (!(node.actions().get(0) instanceof AlterTableAction.RenameColumn || node.actions().get(0) instanceof AlterTableAction.RenameConstraint)) {
+            ddl.schema().requireNoPendingEvents(target);
         }
         rejectChainedConversions(node);
         Set<AlterTableAction> lateDrops = dropsOfConversionInputs(node);
@@ -232,12 +237,29 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.ValidateConstraint validate) {
             ObjectCommands.requireConstraint(ddl, table, validate.name());
             ddl.schema().constraints().validate(table, validate.name().text());
+        } else if (action instanceof AlterTableAction.AlterConstraint alter) {
+            alterConstraint(alter);
+        } else if (action instanceof AlterTableAction.SetTriggerMode set) {
+            TriggerCommands.setMode(ddl, table, set);
         } else if (action instanceof AlterTableAction.SetOptions set) {
             ddl.schema().setTableOptions(table, TableCommands.parseOptions(set.options()));
         } else if (action instanceof AlterTableAction.AlterColumn alter) {
             alterColumn(alter, table.columns().get(NameResolver.requireColumn(table, alter.column())));
         }
         columns.assignSequences(table);
+    }
+
+    private void alterConstraint(AlterTableAction.AlterConstraint alter) {
+        ForeignKeyDef key = table.foreignKey(ObjectCommands.requireConstraint(ddl, table, alter.name()).part());
+        if (key == null) {
+            throw errorAt(alter.name(), ErrorCode.WRONG_OBJECT_TYPE, "constraint \"" + alter.name() + "\" of " + table.describe() + " is not a foreign key constraint");
+        }
+        if (alter.deferrability() != null) {
+            if (!ddl.schema().explains()) {
+                ddl.scope().rows().checkIfDeferred(key); // The commit may no longer check it.
+            }
+            ddl.schema().constraints().setDeferral(table, key, ConstraintSpecs.deferral(alter.deferrability()));
+        }
     }
 
     private TableDef alter(TableAlteration alteration) {
@@ -488,7 +510,7 @@ final class AlterTableExecutor {
                                 && edge.dependent().kind() != ObjectKind.CONSTRAINT),
                 set,
                 ErrorCode.FEATURE_NOT_SUPPORTED,
-                "is used by a view or a generated column, so its type cannot change");
+                "is used by a view, a trigger or a generated column, so its type cannot change");
         require(
                 using == null || !column.isGenerated(),
                 set,
@@ -551,7 +573,11 @@ final class AlterTableExecutor {
         ConstraintSpecs specs = new ConstraintSpecs(ddl.current(table), ddl.catalog());
         // The primary key comes first, because it rewrites the rows that the other constraints are checked against.
         for (TableConstraint constraint : constraints) {
-            if (constraint instanceof TableConstraint.PrimaryKey key) {
+            if (constraint instanceof TableConstraint.PrimaryKey key && key.deferrability() != TableConstraint.Deferrability.NOT_DEFERRABLE) {
+                IndexSpec index = specs.deferrableKey(key, key.name());
+                ddl.schema().constraints().addUnique(ddl.current(table), index);
+                index.shape().ordinals().forEach(ordinal -> change(ddl.current(table).columns().get(ordinal).withNullable(false)));
+            } else if (constraint instanceof TableConstraint.PrimaryKey key) {
                 alter(new TableAlteration.ChangePrimaryKey(
                         specs.ordinals(key.columns(), "primary key"), specs.primaryKeyName(key.name())));
             }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.Deferral;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
@@ -59,14 +60,26 @@ final class ConstraintSpecs {
     }
 
     IndexSpec unique(TableConstraint.Unique node) {
-        List<IndexColumn> parts = ordinals(node.columns(), "unique constraint").stream()
-                .map(ordinal -> new IndexColumn(ordinal, false, false))
-                .toList();
+        IndexShape shape = shape(ordinals(node.columns(), "unique constraint"));
         return new IndexSpec(
                 name(node.name(), texts(node.columns()), "key"),
-                new IndexShape(parts, true).withNullsDistinct(node.nullsDistinct()),
+                shape.withNullsDistinct(node.nullsDistinct()).withDeferral(deferral(node.deferrability()), false),
                 true,
                 Collections.emptySortedMap());
+    }
+
+    /** Returns the index of a deferrable primary key. */
+    IndexSpec deferrableKey(TableConstraint.PrimaryKey node, @Nullable Identifier name) {
+        IndexShape shape = shape(ordinals(node.columns(), "primary key"));
+        return new IndexSpec(primaryKeyName(name), shape.withDeferral(deferral(node.deferrability()), true), true, Collections.emptySortedMap());
+    }
+
+    private static IndexShape shape(List<Integer> ordinals) {
+        return new IndexShape(ordinals.stream().map(ordinal -> new IndexColumn(ordinal, false, false)).toList(), true);
+    }
+
+    static Deferral deferral(Deferrability node) {
+        return Deferral.valueOf(node.name());
     }
 
     CheckDef notNull(TableConstraint.NotNull node, DdlContext ddl) {

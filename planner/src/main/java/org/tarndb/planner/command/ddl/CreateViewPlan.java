@@ -90,7 +90,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
             throw errorAt(
                     node, ErrorCode.INVALID_OBJECT_DEFINITION, "infinite recursion detected in " + old.describe());
         }
-        replace(ddl, old, definition.apply(old.id()));
+        replace(ddl, old, definition.apply(old.id()).withTriggers(old.triggers()));
     }
 
     private void replace(DdlContext ddl, ViewDef old, ViewDef view) {

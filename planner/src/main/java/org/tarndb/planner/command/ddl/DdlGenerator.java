@@ -138,8 +138,7 @@ public final class DdlGenerator {
         IndexShape shape = index.shape();
         String build = index.isActive() ? "" : " ONLINE NOWAIT" + options(" WITH ", index.options());
         if (index.isUniqueConstraint()) {
-            return addConstraint(table, index.name()) + "UNIQUE" + nullTreatment(shape) + " "
-                    + indexColumns(table, shape) + build;
+            return addConstraint(table, index.name()) + (shape.primary() ? "PRIMARY KEY" : "UNIQUE") + nullTreatment(shape) + " " + indexColumns(table, shape) + index.deferral().sql() + build;
         }
         return "CREATE " + (index.unique() ? "UNIQUE " : "") + "INDEX " + quote(index.name()) + " ON " + name(table)
                 + " " + shape(table, shape) + build;
@@ -176,7 +175,7 @@ public final class DdlGenerator {
                 + " REFERENCES " + name(parent)
                 + (listSelectsOtherKey ? "" : " " + columns(parent, parent.referencedColumns(key)))
                 + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate())
-                + (key.deferrable() ? " DEFERRABLE" : "") + (key.initiallyDeferred() ? " INITIALLY DEFERRED" : "")
+                + key.deferral().sql()
                 + (key.isValidated() ? "" : key.isActive() ? " NOT VALID" : " ONLINE NOWAIT");
     }
 
@@ -207,7 +206,8 @@ public final class DdlGenerator {
                 quote(name)
                         + (catalog.table(address.id()) == null ? " ON DOMAIN " : " ON ")
                         + name(catalog.containerOf(address));
-            default -> sibling(catalog.containerOf(address), name);
+            case TRIGGER -> quote(name) + " ON " + name(catalog.containerOf(address));
+default -> sibling(catalog.containerOf(address), name);
         };
     }
 

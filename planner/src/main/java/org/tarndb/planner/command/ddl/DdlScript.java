@@ -54,7 +54,8 @@ public final class DdlScript {
     private final Map<Section, List<String>> sections = new EnumMap<>(Section.class);
     private final SortedMap<Long, String> activeKeys = new TreeMap<>();
     private final SortedMap<Long, String> buildingKeys = new TreeMap<>();
-    private final List<String> statements = new ArrayList<>();
+    private final List<String> triggers = new ArrayList<>();
+private final List<String> statements = new ArrayList<>();
 
     private DdlScript(Catalog catalog, Stream<SchemaObject> objects, @Nullable Sequences sequences) {
         this.catalog = catalog;
@@ -62,6 +63,7 @@ public final class DdlScript {
         this.sequences = sequences;
         this.objects = new LinkedHashSet<>(sorted(objects));
         this.objects.forEach(object -> ObjectHandler.of(object).dump(object, this));
+this.objects.forEach(object -> TriggerCommands.dump(object, this));
     }
 
     /** Sorts by kind and name, so that the script does not depend on the order of creation. */
@@ -188,13 +190,20 @@ public final class DdlScript {
         (active ? activeKeys : buildingKeys).put(part.part(), statement);
     }
 
-    private void addContent(Section... included) {
+    /** Adds a statement about a trigger, which must not fire while the dump is loaded. */
+void addTrigger(ObjectAddress trigger, String statement) {
+separate.add(trigger);
+triggers.add(statement);
+}
+
+private void addContent(Section... included) {
         Set<SchemaObject> visited = new HashSet<>();
         objects.stream()
                 .filter(object -> creates.containsKey(object.id()))
                 .forEach(object -> addCreate(object, visited));
         Stream.of(included).forEach(this::addSection);
         statements.addAll(activeKeys.values());
+statements.addAll(triggers);
         statements.addAll(buildingKeys.values());
     }
 

@@ -49,7 +49,7 @@ abstract class ObjectHandler<T extends SchemaObject> {
             case TYPE -> new TypeHandler();
             case DOMAIN -> new DomainHandler();
             case FUNCTION, PROCEDURE, ROUTINE -> new RoutineHandler(type);
-            case DATABASE, SCHEMA, INDEX, COLUMN, CONSTRAINT -> null;
+            case DATABASE, SCHEMA, INDEX, COLUMN, TRIGGER, CONSTRAINT -> null;
         };
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.parser.ast.Identifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,9 +55,11 @@ record Renames(DdlContext ddl) {
                     ddl.schema(), (TableDef) relation, ordinal, column.withName(newName), new SqlRewriter() {
                         @Override
                         public QualifiedName column(QualifiedName name) {
-                            return name.last().text().equals(column.name())
-                                    ? QualifiedName.of(Identifiers.of(newName))
-                                    : name;
+                            List<Identifier> parts = new ArrayList<>(name.parts());
+                            if (name.last().text().equals(column.name())) {
+                                parts.set(parts.size() - 1, Identifiers.of(newName));
+                            }
+                            return new QualifiedName(parts, name.position());
                         }
                     });
         }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.planner.constraint.TriggerConditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -34,7 +35,10 @@ import org.tarndb.txn.schema.SchemaEditor;
  * ALTER TABLE must inspect and rewrite them.
  */
 final class StoredExpressions {
-    private StoredExpressions() {}
+    /** The value that stands for the column of a trigger's condition. */
+private static final int TRIGGER_CONDITION = -2;
+
+private StoredExpressions() {}
 
     /** Replaces one column of a locked table and rewrites all of the table's expressions, preserving their meaning. */
     static void rewrite(SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, SqlRewriter rewriter) {
@@ -44,7 +48,7 @@ final class StoredExpressions {
     /** A source of rewriters that depend on the expression. */
     @FunctionalInterface
     private interface Rewriters {
-        /** Returns the rewriter for an expression. {@code column} is the ordinal that it is assigned to, or -1. */
+        /** Returns the rewriter for an expression. {@code column} is the ordinal that it is assigned to, or negative. */
         SqlRewriter of(Expression expression, int column);
 
         default String rewrite(String sql, int column) {
@@ -69,7 +73,9 @@ final class StoredExpressions {
         ExpressionBinder binder = new ExpressionBinder(context, RowScope.of(table, null), "stored expressions");
         TableDef current = ddl.current(table);
         rewrite(ddl.schema(), current, 0, current.columns().get(0), (expression, column) -> {
-            if (column < 0) {
+            if (column == TRIGGER_CONDITION) {
+TriggerConditions.bind(expression, table, context);
+} else if (column < 0) {
                 binder.bind(expression);
             } else {
                 binder.bindAssigned(expression, table.columns().get(column));
@@ -97,6 +103,7 @@ final class StoredExpressions {
                                 i, column.withDefault(column.expression().rewrite(old -> sql))));
             }
         }
+TriggerCommands.rewrite(schema, current, sql -> rewriters.rewrite(sql, TRIGGER_CONDITION));
     }
 
     /**

@@ -1,5 +1,8 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.txn.trigger.StatementTriggers;
+import org.tarndb.txn.ddl.IndexSpec;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -86,16 +89,19 @@ public final class TableCommands {
         ConstraintSpecs specs = new ConstraintSpecs(row, ddl.catalog());
         specs.reserveNames(constraints);
         List<TableConstraint.Unique> keys = distinctKeys(constraints, key);
+        boolean keysRows = key != null && key.deferrability() == TableConstraint.Deferrability.NOT_DEFERRABLE;
+        List<IndexSpec> indexes = new ArrayList<>();
+        if (key != null && !keysRows) {
+            indexes.add(specs.deferrableKey(key, keys.get(0).name()));
+        }
+        List<Integer> rowKey = keysRows ? specs.ordinals(key.columns(), "primary key") : List.of();
+        String rowKeyName = specs.primaryKeyName(keysRows ? keys.get(0).name() : null);
+        keys.stream().skip(key == null ? 0 : 1).map(specs::unique).forEach(indexes::add);
         TableDef table = ddl.schema()
                 .createTable(new TableSpec(
                         name,
                         columns,
-                        key == null ? List.of() : specs.ordinals(key.columns(), "primary key"),
-                        specs.primaryKeyName(key == null ? null : keys.get(0).name()),
-                        keys.stream()
-                                .skip(key == null ? 0 : 1)
-                                .map(specs::unique)
-                                .toList(),
+                        rowKey, rowKeyName, indexes,
                         ofType(TableConstraint.Check.class, constraints).stream()
                                 .map(check -> specs.check(check, ddl))
                                 .toList(),
@@ -138,12 +144,12 @@ public final class TableCommands {
             List<TableConstraint> constraints, TableConstraint.@Nullable PrimaryKey key) {
         List<TableConstraint.Unique> keys = new ArrayList<>(ofType(TableConstraint.Unique.class, constraints));
         if (key != null) {
-            keys.add(0, new TableConstraint.Unique(key.name(), key.columns(), true, key.position()));
+            keys.add(0, new TableConstraint.Unique(key.name(), key.columns(), true, key.deferrability(), key.position()));
         }
         Map<List<?>, TableConstraint.Unique> distinct = new LinkedHashMap<>();
         for (TableConstraint.Unique unique : keys) {
             distinct.merge(
-                    List.of(ConstraintSpecs.texts(unique.columns()), unique.nullsDistinct()),
+                    List.of(ConstraintSpecs.texts(unique.columns()), unique.nullsDistinct(), unique.deferrability()),
                     unique,
                     (first, next) -> first.name() == null ? next : first);
         }
@@ -258,7 +264,16 @@ public final class TableCommands {
                 }
             }
         }
+        List<TableDef> withTriggers = tables.stream().filter(table -> !table.triggers().isEmpty() && !ddl.schema().explains()).toList();
+        if (!withTriggers.isEmpty()) {
+            tables.forEach(ddl.schema()::lock);
+            tables.forEach(ddl.schema()::requireNoPendingEvents);
+        }
+        List<StatementTriggers.Operation> operations = withTriggers.stream()
+                .map(table -> ddl.scope().rows().triggers().begin(table, TriggerDef.Event.TRUNCATE, List.of(), false))
+                .toList();
         ddl.schema().truncate(tables);
+        operations.forEach(StatementTriggers.Operation::end);
         for (TableDef table : tables) {
             if (node.restartIdentity()) {
                 for (SequenceDef sequence : ddl.catalog().sequencesOf(table)) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.txn.schema.ConstraintEditor;
 import static java.util.Objects.requireNonNull;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
@@ -126,11 +127,14 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
                                         copy.columnNumber(table.ordinalOfNumber(used.part()) + offset))
                                 : used)
                         .toList());
-        String name = new ConstraintNames(copy.name(), ddl.catalog())
-                .generate(
+        ConstraintNames names = new ConstraintNames(copy.name(), ddl.catalog());
+        String name = shape.primary() ? names.generate(List.of(), "pkey") : names.generate(
                         ConstraintNames.distinct(
                                 PgRelation.of(table, index).columns().stream().map(ColumnDef::name)),
                         index.constraint() ? "key" : "idx");
+        if (shape.primary()) {
+            ConstraintEditor.requireNoPrimaryKey(ddl.current(copy));
+        }
         return ddl.schema()
                 .indexes()
                 .createIndex(

@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.modify;
 
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.error.ErrorCode;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +63,16 @@ public record TableModify(
             DELETE,
             NOTHING
         }
+
+        /** Chooses the row lock from the assigned columns, as PostgreSQL does, because a later upgrade could deadlock. */
+        public LockMode updateMode(TableDef table) {
+            return values.stream().anyMatch(value -> isKey(table, value.ordinal())) ? LockMode.KEY_WRITE : LockMode.WRITE;
+        }
+
+        private static boolean isKey(TableDef table, int ordinal) {
+            return table.primaryKey().contains(ordinal)
+                    || table.entries().stream().anyMatch(index -> index.index().unique() && !index.isComputed() && index.usesColumn(ordinal));
+        }
     }
 
     /**
@@ -94,7 +106,7 @@ public record TableModify(
         return operators == null
                 && onConflict == null
                 && returning.isEmpty()
-                && checks.isEmpty()
+                && checks.isEmpty() && table.triggers().isEmpty()
                 && actions.size() == 1
                 && actions.get(0).values().stream()
                         .noneMatch(column -> Exprs.isVolatile(column.value().source()))
@@ -108,6 +120,10 @@ public record TableModify(
 
     @Override
     public Result run(StatementScope scope, StatementContext context) {
+        if (context.parameters().isBatch() && !table().triggers().isEmpty()) {
+            // A trigger has been created since the batch was combined. The driver now runs each entry separately.
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot combine inserts that fire triggers");
+        }
         if (operators == null) {
             TableWriter writer = new TableWriter(this, scope, context);
             if (context.parameters().isBatch()) {
@@ -122,8 +138,8 @@ public record TableModify(
     }
 
     Result write(Plan source, ExecutionContext execution) {
+        TableWriter writer = new TableWriter(this, execution.scope(), execution);
         try (Operator rows = source.open(execution)) {
-            TableWriter writer = new TableWriter(this, execution.scope(), execution);
             for (Batch batch; (batch = rows.next()) != null; ) {
                 for (int row = 0; row < batch.size(); row++) {
                     writer.process(batch.row(row));

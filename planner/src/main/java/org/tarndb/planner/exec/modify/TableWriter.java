@@ -1,5 +1,13 @@
 package org.tarndb.planner.exec.modify;
 
+import java.util.EnumMap;
+import org.tarndb.storage.catalog.TriggerDef;
+import java.util.Map;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tarndb.txn.trigger.StatementTriggers;
+import java.util.Set;
+import java.util.HashSet;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
@@ -35,6 +43,10 @@ public final class TableWriter {
     private final @Nullable Upsert upsert;
     private final @Nullable ResultBuffer returned;
     private final CurrentRow current;
+    
+    /** The triggers of each kind of change that the statement can make, or null if the table has none. */
+    private final @Nullable Map<Action.Kind, StatementTriggers.Operation> triggers;
+
     private long count;
 
     public TableWriter(TableModify plan, StatementScope scope, PooledContext context) {
@@ -47,8 +59,56 @@ public final class TableWriter {
         this.upsert = onConflict == null ? null : rows.upsert(table, onConflict.arbiters(), onConflict.updateMode());
         this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), context.memory());
         this.current = new CurrentRow(table, rows);
+        this.triggers = table.triggers().isEmpty() ? null : beginTriggers(plan, rows);
         if (plan.isBulkInsert()) {
             rows.beginBulkInsert(table);
+        }
+    }
+
+    /** Fires the BEFORE STATEMENT triggers, even for the kinds of change that will affect no row. */
+    private static Map<Action.Kind, StatementTriggers.Operation> beginTriggers(TableModify plan, RowWriter rows) {
+        Map<Action.Kind, Set<Integer>> assigned = new EnumMap<>(Action.Kind.class);
+        if (plan.operation() == Operation.INSERT) {
+            assigned.put(Action.Kind.INSERT, new HashSet<>());
+        }
+        OnConflict onConflict = plan.onConflict();
+        for (Action action : onConflict == null ? plan.actions() : List.of(onConflict.action())) {
+            Set<Integer> columns = assigned.computeIfAbsent(action.kind(), kind -> new HashSet<>());
+            action.values().forEach(value -> columns.add(value.ordinal()));
+        }
+        assigned.remove(Action.Kind.NOTHING);
+        Map<Action.Kind, StatementTriggers.Operation> started = new EnumMap<>(Action.Kind.class);
+        assigned.forEach((kind, columns) -> started.put(kind, rows.triggers().begin(plan.table(), TriggerDef.Event.valueOf(kind.name()), columns, false)));
+        return started;
+    }
+
+    private StatementTriggers.@Nullable Operation beforeRowTriggers(Action.Kind kind) {
+        StatementTriggers.Operation found = triggers == null ? null : triggers.get(kind);
+        return found != null && found.hasBeforeRow() ? found : null;
+    }
+
+    /** Returns the values that BEFORE ROW triggers leave for a change, or null if they skip it. */
+    private @Nullable Object @Nullable [] fire(StatementTriggers.Operation before, byte @Nullable [] oldRow, @Nullable Object @Nullable [] values) {
+        @Nullable Object[] old = before.valuesOf(oldRow);
+        @Nullable Object[] proposed = values == null ? null : values.clone();
+        for (int i = 0; proposed != null && old != null && i < proposed.length; i++) {
+            proposed[i] = proposed[i] instanceof LargeValue ? old[i] : proposed[i];
+        }
+        @Nullable Object[] result = before.beforeRow(old, proposed);
+        if (result == null || values == null || proposed == null) {
+            return result;
+        }
+        for (int i = 0; i < values.length; i++) {
+            if (result[i] != proposed[i]) { // An unchanged large value keeps its reference.
+                values[i] = result[i];
+            }
+        }
+        return values;
+    }
+
+    private void afterRow(Action.Kind kind, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
+        if (triggers != null) {
+            Objects.requireNonNull(triggers.get(kind)).afterRow(oldRow, newRow);
         }
     }
 
@@ -107,9 +167,14 @@ public final class TableWriter {
     private void insertRow(@Nullable Object[] values) {
         current.oldRow = null;
         current.newValues = values;
+        StatementTriggers.Operation before = beforeRowTriggers(Action.Kind.INSERT);
+        if (before != null && fire(before, null, values) == null) {
+            return;
+        }
         byte[] row = encode(values);
         if (upsert == null) {
             rows.insert(table, row);
+            afterRow(Action.Kind.INSERT, null, row);
         } else if (!insertOrUpdate(upsert, row)) {
             return;
         }
@@ -120,6 +185,7 @@ public final class TableWriter {
     private boolean insertOrUpdate(Upsert writer, byte[] row) {
         Upsert.Conflict conflict = writer.insert(row);
         if (conflict == null) {
+afterRow(Action.Kind.INSERT, null, row);
             return true;
         }
         Action action = Objects.requireNonNull(plan.onConflict()).action();
@@ -127,30 +193,46 @@ public final class TableWriter {
         if (action.kind() == Action.Kind.NOTHING || !action.condition().test(current, context)) {
             return false;
         }
-        byte[] updated = encodeUpdated(action, conflict.row());
+        @Nullable Object[] values = updatedValues(action, conflict.row());
+        StatementTriggers.Operation before = beforeRowTriggers(Action.Kind.UPDATE);
+        if (before != null && !rows.isModified(table, conflict.key()) && fire(before, conflict.row(), values) == null) {
+            return false;
+        }
+        byte[] updated = encode(values);
         if (rows.isModified(table, conflict.key())) {
             rows.requireNoNestedChange(table, conflict.key());
             return false; // A subquery has run a statement in WITH that changed the row.
         }
         writer.update(conflict, updated);
+afterRow(Action.Kind.UPDATE, conflict.row(), updated);
         return true;
     }
 
     /** Updates or deletes a row. If a join produces the row several times, the first occurrence wins. */
     private void change(Action action, byte[] key, byte[] row) {
+        StatementTriggers.Operation before = beforeRowTriggers(action.kind());
+        @Nullable Object[] values = null;
         byte[] updated = null;
         LockMode mode = action.kind() == Action.Kind.DELETE ? LockMode.KEY_WRITE : LockMode.WRITE;
         if (action.kind() == Action.Kind.UPDATE && !rows.isModified(table, key)) {
-            updated = encodeUpdated(action, row);
-            mode = rows.modeToUpdate(table, row, updated);
+            values = updatedValues(action, row);
+            updated = before == null ? encode(values) : null;
+            mode = updated != null ? rows.modeToUpdate(table, row, updated) : action.updateMode(table);
         }
         RowWriter.LockedRow locked = rows.lockRow(table, key, row, mode, LockWait.DEFAULT);
         if (locked.row() == row) {
-            if (updated == null) {
-                rows.delete(table, key, row);
-            } else {
-                rows.update(table, key, row, updated);
+            if (before != null && fire(before, row, values) == null) {
+                return;
             }
+            if (values == null) {
+                rows.delete(table, key, row);
+            } else if (updated != null) {
+                rows.update(table, key, row, updated);
+            } else {
+                updated = encode(values);
+                rows.upgradeAndUpdate(table, key, row, updated);
+            }
+            afterRow(action.kind(), row, updated);
             recordChange();
         } else if (locked.row() != null || !rows.isModified(table, locked.key())) {
             recheck(locked);
@@ -189,10 +271,10 @@ public final class TableWriter {
         }
     }
 
-    private byte[] encodeUpdated(Action action, byte[] row) {
+    private @Nullable Object[] updatedValues(Action action, byte[] row) {
         @Nullable Object[] values = assign(action, table.layout().decodeInline(row));
         current.newValues = values;
-        return encode(values);
+return values;
     }
 
     private byte[] encode(@Nullable Object[] values) {
@@ -228,8 +310,11 @@ public final class TableWriter {
         }
     }
 
-    /** Returns the rows of RETURNING, or else the number of changed rows. */
+    /** Ends the changes, and returns the rows of RETURNING, or else the number of changed rows. */
     public Result result() {
+        if (triggers != null) {
+            Stream.of(Action.Kind.DELETE, Action.Kind.UPDATE, Action.Kind.INSERT).map(triggers::get).filter(Objects::nonNull).forEach(StatementTriggers.Operation::end);
+        }
         return returned == null ? Result.ofCount(count) : Result.ofRows(returned);
     }
 

@@ -42,7 +42,7 @@ public record KeyAccess(
         int parts = listedParts();
         return (table.hasPrimaryKey() && parts == declared + table.primaryKey().size())
                 || (index != null
-                        && index.unique()
+                        && index.isAlwaysUnique()
                         && parts >= declared
                         && bounds.stream()
                                 .flatMap(bound -> bound.points().stream())

@@ -155,7 +155,7 @@ public final class ColumnFacts {
             return true;
         }
         for (IndexDef index : table.indexes()) {
-            if (index.unique()
+            if (index.isAlwaysUnique()
                     && index.coversAllRows()
                     && index.columns().stream()
                             .allMatch(part -> !part.isExpression()

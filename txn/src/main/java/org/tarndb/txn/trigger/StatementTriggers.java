@@ -1,0 +1,333 @@
+package org.tarndb.txn.trigger;
+
+import java.util.Iterator;
+import org.tarndb.storage.codec.KeyCodec;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.catalog.TriggerDef.Event;
+import org.tarndb.storage.catalog.TriggerDef.Timing;
+import org.tarndb.storage.sort.SpillQueue;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TriggerEvaluator;
+import org.tarndb.txn.statement.TriggerEvaluator.Call;
+
+/**
+ * The triggers that one statement fires, including those of its referential actions. Not thread-safe.
+ *
+ * <p>BEFORE and INSTEAD OF triggers run at once. AFTER triggers wait in a queue until the statement has written its
+ * rows. PostgreSQL implements foreign keys as AFTER triggers, so their checks and actions join that queue.
+ */
+public final class StatementTriggers {
+    /** A row's triggers fire in name order, in which PostgreSQL's foreign key triggers have this position. */
+    private static final String FOREIGN_KEY_POSITION = "RI_ConstraintTrigger";
+
+    /** A kind of queued work. A statement must use few instances. */
+    @FunctionalInterface
+    public interface Step {
+        void run(SpillQueue.Item<Step> item);
+    }
+
+    private final RunningStatement statement;
+    private final TriggerEvaluator evaluator;
+    private final Map<List<?>, Operation> operations = new HashMap<>();
+    private final Map<List<?>, Batch> batches = new HashMap<>();
+
+    /** The foreign key work of the row that is being written. */
+    private final List<SpillQueue.Item<Step>> keySteps = new ArrayList<>();
+
+    private SpillQueue<Step> steps;
+    private long heapBytes;
+
+    public StatementTriggers(RunningStatement statement) {
+        this.statement = statement;
+        this.evaluator = statement.transaction().evaluator().triggers();
+        this.steps = statement.newQueue();
+    }
+
+    /**
+     * Starts one kind of change to a locked table or view, and fires its BEFORE STATEMENT triggers.
+     *
+     * @param assigned the ordinals of the columns that an update assigns
+     * @param isAction whether the change is a referential action, whose triggers run as the table's owner
+     */
+    public Operation begin(SchemaObject relation, Event event, Collection<Integer> assigned, boolean isAction) {
+        Operation operation = operations.computeIfAbsent(
+                List.of(relation.id(), event, assigned, isAction),
+                key -> new Operation(relation, event, Set.copyOf(assigned), isAction));
+        operation.begin();
+        return operation;
+    }
+
+    /** Queues a foreign key check or action for a row that is about to be written. */
+    public void addKeyStep(TableDef table, Step step, byte[] @Nullable ... fields) {
+        keySteps.add(new SpillQueue.Item<>(step, fields));
+        if (table.triggers().isEmpty()) {
+            queueKeySteps();
+        }
+    }
+
+    private void queueKeySteps() {
+        keySteps.forEach(item -> add(steps, item.tag(), item.fields()));
+        keySteps.clear();
+    }
+
+    private <T> void add(SpillQueue<T> queue, T tag, byte[] @Nullable ... fields) {
+        heapBytes -= queue.heapBytes();
+        queue.add(tag, fields);
+        heapBytes += queue.heapBytes();
+        statement.transaction().setEventBytes(heapBytes);
+    }
+
+    /** Runs the queued steps, and those that they add. {@code afterStep} completes the rows that an action writes. */
+    public void runSteps(Runnable afterStep) {
+        for (queueKeySteps(); !steps.isEmpty(); queueKeySteps()) {
+            SpillQueue<Step> round = steps;
+            long roundBytes = round.heapBytes();
+            steps = statement.newQueue();
+            round.drain(item -> {
+                statement.throwIfCancelled();
+                item.tag().run(item);
+                afterStep.run();
+            });
+            heapBytes -= roundBytes;
+        }
+    }
+
+    /** Returns a row as triggers see it, without the values of virtual columns. */
+    static @Nullable Object @Nullable [] decode(RunningStatement statement, SchemaObject table, byte @Nullable [] row) {
+        if (row == null) {
+            return null;
+        }
+        @Nullable Object[] values = new @Nullable Object[table.columns().size()];
+        for (int i = 0; i < values.length; i++) {
+            if (table.columns().get(i).generation() != ColumnDef.Generation.VIRTUAL) {
+                values[i] = statement.values().get((TableDef) table, row, i);
+            }
+        }
+        return values;
+    }
+
+    /**
+     * The changes of one kind to one relation that share statement triggers and transition tables. Referential actions
+     * keep adding to a batch until a trigger has seen these tables.
+     */
+    private final class Batch {
+        final SpillQueue<Batch> rows = statement.newQueue();
+        boolean closed;
+
+        /** The number of times that the AFTER STATEMENT triggers were queued. Only the last time counts. */
+        long ends;
+    }
+
+    /** The enabled triggers for one kind of change to a table or view. */
+    public final class Operation {
+        private final SchemaObject relation;
+        private final Event event;
+        private final @Nullable Long userId;
+        private final List<TriggerDef> beforeStatement = new ArrayList<>();
+        private final List<TriggerDef> beforeRow = new ArrayList<>();
+        private final List<TriggerDef> afterRow = new ArrayList<>();
+        private final List<TriggerDef> afterStatement = new ArrayList<>();
+        private final Map<TriggerDef, Step> stepsOfBatch = new IdentityHashMap<>();
+        private boolean capturesOld;
+        private boolean capturesNew;
+        private Batch batch = new Batch();
+
+        private Operation(SchemaObject relation, Event event, Set<Integer> assigned, boolean isAction) {
+            this.relation = relation;
+            this.event = event;
+            this.userId = isAction
+                    ? statement.catalog().access().acl(ObjectAddress.of(relation)).owner()
+                    : null;
+            boolean replica = statement.transaction().evaluator().isReplica();
+            for (TriggerDef trigger : relation.triggers()) {
+                if (trigger.events().contains(event) && trigger.isEnabled(replica) && isAffected(trigger, assigned)) {
+                    (trigger.timing() == Timing.AFTER
+                                    ? trigger.forEachRow() ? afterRow : afterStatement
+                                    : trigger.forEachRow() ? beforeRow : beforeStatement)
+                            .add(trigger);
+                    capturesOld |= trigger.oldTable() != null;
+                    capturesNew |= trigger.newTable() != null;
+                }
+            }
+        }
+
+        /** Tests UPDATE OF. A generated column counts if its inputs do, or if a BEFORE trigger can change them. */
+        private boolean isAffected(TriggerDef trigger, Set<Integer> assigned) {
+            return event != Event.UPDATE
+                    || trigger.columns().isEmpty()
+                    || trigger.columns().stream()
+                            .map(relation::ordinalOfNumber)
+                            .anyMatch(ordinal -> assigned.contains(ordinal)
+                                    || isRecomputed(relation.columns().get(ordinal), assigned));
+        }
+
+        private boolean isRecomputed(ColumnDef column, Set<Integer> assigned) {
+            return column.isGenerated()
+                    && column.expression() != null
+                    && (relation.hasRowTrigger(Timing.BEFORE, Event.UPDATE)
+                            || column.expression().uses().stream()
+                                    .anyMatch(used -> used.kind() == ObjectKind.COLUMN
+                                            && assigned.contains(relation.ordinalOfNumber(used.part()))));
+        }
+
+        private void begin() {
+            List<?> key = List.of(relation.id(), event);
+            Batch open = batches.get(key);
+            Batch next = open == null || open.closed ? new Batch() : open;
+            if (next != batch) {
+                batch = next;
+                stepsOfBatch.clear();
+            }
+            if (next != open) {
+                batches.put(key, next);
+                for (TriggerDef trigger : beforeStatement) {
+                    if (test(trigger, column -> null)) {
+                        callNow(trigger, null, null);
+                    }
+                }
+            }
+        }
+
+        public boolean hasBeforeRow() {
+            return !beforeRow.isEmpty();
+        }
+
+        /** Decodes a row for {@link #beforeRow}. */
+        public @Nullable Object @Nullable [] valuesOf(byte @Nullable [] row) {
+            return decode(statement, relation, row);
+        }
+
+        /**
+         * Fires the BEFORE ROW or INSTEAD OF triggers. An old row must be locked.
+         *
+         * @param proposed null for a deletion; its generated columns are cleared
+         * @return the row to write or to delete, or null if a trigger skips it
+         */
+        public @Nullable Object @Nullable [] beforeRow(
+                @Nullable Object @Nullable [] oldRow, @Nullable Object @Nullable [] proposed) {
+            int width = relation.columns().size();
+            for (int i = 0; proposed != null && i < width; i++) {
+                proposed[i] = relation.columns().get(i).isGenerated() ? null : proposed[i];
+            }
+            @Nullable Object[] newRow = proposed;
+            for (TriggerDef trigger : beforeRow) {
+                @Nullable Object[] current = newRow;
+                if (test(trigger, column -> column < width ? at(oldRow, column) : at(current, column - width))) {
+                    @Nullable Object[] result = callNow(trigger, oldRow, current);
+                    if (result == null) {
+                        return null;
+                    }
+                    newRow = proposed == null ? null : result;
+                }
+            }
+            return newRow != null ? newRow : oldRow;
+        }
+
+        private static @Nullable Object at(@Nullable Object @Nullable [] row, int ordinal) {
+            return row == null ? null : row[ordinal];
+        }
+
+        private @Nullable Object at(byte @Nullable [] row, int ordinal) {
+            return row == null ? null : statement.values().get((TableDef) relation, row, ordinal);
+        }
+
+        private boolean test(TriggerDef trigger, IntFunction<@Nullable Object> values) {
+            return trigger.condition() == null || evaluator.test(statement.catalog(), relation, trigger, values);
+        }
+
+        private @Nullable Object @Nullable [] callNow(
+                TriggerDef trigger, @Nullable Object @Nullable [] oldRow, @Nullable Object @Nullable [] newRow) {
+            return evaluator.call(
+                    statement.catalog(),
+                    new Call(relation, trigger, event, oldRow, newRow, List.of(), List.of(), userId, userId != null));
+        }
+
+        /** Queues the AFTER ROW triggers. Must directly follow each write to a table. */
+        public void afterRow(byte @Nullable [] oldRow, byte @Nullable [] newRow) {
+            if (capturesOld || capturesNew) {
+                add(batch.rows, batch, capturesOld ? oldRow : null, capturesNew ? newRow : null);
+            }
+            int width = relation.columns().size();
+            for (TriggerDef trigger : afterRow) {
+                if (trigger.name().compareTo(FOREIGN_KEY_POSITION) > 0) {
+                    queueKeySteps();
+                }
+                if (!test(trigger, column -> column < width ? at(oldRow, column) : at(newRow, column - width))) {
+                    continue;
+                }
+                if (statement.transaction().constraintModes().isDeferred(trigger)) {
+                    long user = userId != null ? userId : evaluator.currentUserId();
+                    new DeferredTriggers(statement).add((TableDef) relation, trigger, event, user, oldRow, newRow);
+                } else {
+                    add(steps, stepOf(trigger), oldRow, newRow);
+                }
+            }
+            queueKeySteps();
+        }
+
+        /** Queues the AFTER STATEMENT triggers, in place of any that the batch has already queued. */
+        public void end() {
+            batch.ends++;
+            for (TriggerDef trigger : afterStatement) {
+                if (test(trigger, column -> null)) {
+                    add(steps, stepOf(trigger), null, null, KeyCodec.ROW_ID.encode(batch.ends));
+                }
+            }
+        }
+
+        private Step stepOf(TriggerDef trigger) {
+            Batch own = batch;
+            return stepsOfBatch.computeIfAbsent(trigger, unused -> item -> {
+                if (trigger.forEachRow() || Arrays.equals(item.get(2), KeyCodec.ROW_ID.encode(own.ends))) {
+                    own.closed |= trigger.hasTransitionTables();
+                    evaluator.call(
+                            statement.catalog(),
+                            new Call(
+                                    relation,
+                                    trigger,
+                                    event,
+                                    valuesOf(item.getOrNull(0)),
+                                    valuesOf(item.getOrNull(1)),
+                                    transitionTable(own, 0),
+                                    transitionTable(own, 1),
+                                    userId,
+                                    false));
+                }
+            });
+        }
+
+        private Iterable<List<@Nullable Object>> transitionTable(Batch source, int field) {
+            return () -> {
+                Iterator<SpillQueue.Item<Batch>> items = source.rows.iterator();
+                return new Iterator<>() {
+                    @Override
+                    public boolean hasNext() {
+                        return items.hasNext();
+                    }
+
+                    @Override
+                    public List<@Nullable Object> next() {
+return Arrays.asList(Objects.requireNonNull(valuesOf(items.next().get(field))));
+                    }
+                };
+            };
+        }
+    }
+}
