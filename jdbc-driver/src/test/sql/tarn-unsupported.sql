@@ -1,7 +1,5 @@
 -- Valid PostgreSQL that Tarn does not implement is not a syntax error.
 CREATE TABLE t (a int);
-CREATE TRIGGER x BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION f();
---> ERROR 0A000
 CREATE OR REPLACE FUNCTION f() RETURNS int AS $$ SELECT 1; $$ LANGUAGE sql;
 --> ERROR 0A000
 DO $$ DECLARE n int; BEGIN NULL; END $$;

@@ -105,6 +105,10 @@ class PrivilegeRulesTest {
             ALTER TYPE pair ADD ATTRIBUTE b int
             CREATE SCHEMA n
             CREATE INDEX ON t (id) ONLINE
+            CREATE TRIGGER n BEFORE UPDATE ON t EXECUTE FUNCTION suppress_redundant_updates_trigger()
+            ALTER TRIGGER n ON t RENAME TO m
+            DROP TRIGGER n ON v
+            SET session_replication_role = replica
             ALTER TABLE t ADD n int
             ALTER TABLE t ADD UNIQUE (secret) ONLINE
             ALTER TABLE t OWNER TO eve
