@@ -24,9 +24,7 @@ final class UnsupportedFeatures {
 
     /** Patterns for the start of a statement. */
     private static final List<Feature> STATEMENTS = List.of(
-            new Feature(
-                    "(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:TRUSTED |PROCEDURAL )*" + OBJECTS,
-                    "$1 $2"),
+            new Feature("(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:TRUSTED |PROCEDURAL )*" + OBJECTS, "$1 $2"),
             new Feature("(CLUSTER|LISTEN|LOAD)", "$1"),
             new Feature("DECLARE \\S+ (?:\\w+SENSITIVE )?(SCROLL|BINARY)", "a $1 cursor"),
             new Feature("(FETCH|MOVE) (PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|BACKWARD|-)", "$1 $2"),
@@ -53,7 +51,9 @@ final class UnsupportedFeatures {
             new Feature("DELETE SET (NULL|DEFAULT) \\(", "a column list for SET $1"),
             new Feature("EXCLUDE (USING|\\()", "an exclusion constraint"),
             new Feature("(ENABLE|DISABLE|FORCE|NO FORCE) ROW LEVEL SECURITY", "row-level security"),
-            new Feature("((?:ENABLE|DISABLE)(?: REPLICA| ALWAYS)? RULE|OWNER TO|REPLICA IDENTITY|CLUSTER ON|TABLESPACE)", "$1"),
+            new Feature(
+                    "((?:ENABLE|DISABLE)(?: REPLICA| ALWAYS)? RULE|OWNER TO|REPLICA IDENTITY|CLUSTER ON|TABLESPACE)",
+                    "$1"),
             new Feature("(TABLESAMPLE|SYSTEM_USER|COLLATION FOR|WHERE CURRENT OF|WITHOUT OVERLAPS)", "$1"),
             new Feature("(SEARCH) (DEPTH|BREADTH) FIRST", "the SEARCH clause"),
             new Feature("CYCLE (\\S+ )+SET", "the CYCLE clause"),

@@ -1,8 +1,5 @@
 package org.tarndb.txn;
 
-import org.tarndb.txn.trigger.StatementTriggers;
-import org.tarndb.storage.catalog.Deferral;
-import org.tarndb.txn.trigger.DeferredTriggers;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -12,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.RowConversion;
@@ -40,6 +38,8 @@ import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementValues;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.trigger.DeferredTriggers;
+import org.tarndb.txn.trigger.StatementTriggers;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
@@ -73,9 +73,9 @@ public final class RowWriter {
     private @Nullable ForeignKeyEnforcer foreignKeys;
 
     /** Created when the statement meets a relation with triggers. */
-private @Nullable StatementTriggers triggers;
+    private @Nullable StatementTriggers triggers;
 
-private RowCheck rowCheck = RowCheck.NONE;
+    private RowCheck rowCheck = RowCheck.NONE;
     /** The table that {@link #rowCheck} was compiled for. */
     private @Nullable TableDef checkedTable;
 
@@ -645,7 +645,8 @@ private RowCheck rowCheck = RowCheck.NONE;
 
     /** Runs the deferred checks of a foreign key now. */
     public void checkIfDeferred(ForeignKeyDef key) {
-        checkForeignKeys(other -> other.id() == key.id() && transaction.constraintModes().isDeferred(key));
+        checkForeignKeys(
+                other -> other.id() == key.id() && transaction.constraintModes().isDeferred(key));
     }
 
     /** Evaluates a job's volatile defaults for the rows that were written before the job was registered. */

@@ -1,6 +1,5 @@
 package org.tarndb.txn;
 
-import org.tarndb.txn.trigger.DeferredTriggers;
 import java.util.Optional;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
@@ -12,6 +11,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.schema.SchemaEditor;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.trigger.DeferredTriggers;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 

@@ -1,9 +1,5 @@
 package org.tarndb.txn;
 
-import org.tarndb.txn.view.WriteSet;
-import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.txn.statement.ConstraintModes;
-import org.tarndb.txn.trigger.DeferredTriggers;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -34,6 +31,7 @@ import org.tarndb.txn.job.Jobs;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.OnlineChanges;
+import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementFrame;
@@ -41,7 +39,9 @@ import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionContext;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
+import org.tarndb.txn.trigger.DeferredTriggers;
 import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.WriteSet;
 
 /**
  * A transaction. An error of SQLSTATE class 40 rolls back the whole transaction; any other statement error undoes only

@@ -1,24 +1,24 @@
 package org.tarndb.txn;
 
-import java.util.List;
-import java.util.function.Predicate;
-import org.tarndb.txn.lock.LockMode;
-import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.txn.statement.ConstraintModes;
-import org.tarndb.txn.lock.LockKey;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.index.KeyHints;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.ReadView;
@@ -40,8 +40,8 @@ final class UniqueChecks {
     private final RunningStatement statement;
     private @Nullable SpillQueue<IndexEntries> addedKeys;
 
-/** The deferrable keys in immediate mode, which are not checked before a nested statement. */
-private @Nullable SpillQueue<IndexEntries> deferrableKeys;
+    /** The deferrable keys in immediate mode, which are not checked before a nested statement. */
+    private @Nullable SpillQueue<IndexEntries> deferrableKeys;
 
     UniqueChecks(ReadView view, RunningStatement statement) {
         this.transaction = statement.transaction();
@@ -96,14 +96,18 @@ private @Nullable SpillQueue<IndexEntries> deferrableKeys;
         for (Cursor<byte[]> rows = written.cursor(KeyRange.all()); rows.next(); ) {
             statement.throwIfCancelled();
             byte[] key = keyOf(index, rows.value());
-            if (key != null && index.mustBeUnique(key) && !Arrays.equals(key, keyOf(index, statement.rowIn(statement.tip(), index.table(), rows.key())))) {
+            if (key != null
+                    && index.mustBeUnique(key)
+                    && !Arrays.equals(key, keyOf(index, statement.rowIn(statement.tip(), index.table(), rows.key())))) {
                 check(new AddedKey(index.table(), index, key, rows.key()));
             }
         }
     }
 
     private byte @Nullable [] keyOf(IndexEntries index, byte @Nullable [] row) {
-        return row == null || row == WriteSet.DELETED ? null : index.keyIfComputable(statement.values().attach(index, row));
+        return row == null || row == WriteSet.DELETED
+                ? null
+                : index.keyIfComputable(statement.values().attach(index, row));
     }
 
     boolean isEmpty() {
@@ -125,7 +129,8 @@ private @Nullable SpillQueue<IndexEntries> deferrableKeys;
         if (Arrays.equals(keyOf(added.index, row), added.key)) {
             checkOwn(added, own);
             if (!added.index.index().isAlwaysUnique()) {
-                statement.lockKey(added.table, LockKey.uniqueKey(added.index.index().id(), added.key), LockMode.EXCLUSIVE);
+                statement.lockKey(
+                        added.table, LockKey.uniqueKey(added.index.index().id(), added.key), LockMode.EXCLUSIVE);
                 awaitWriterOfHolder(added, own);
             }
             checkOthers(added, own);

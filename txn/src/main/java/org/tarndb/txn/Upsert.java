@@ -140,8 +140,11 @@ public final class Upsert {
         }
         for (IndexEntries index : table.entries()) {
             if (index.index().deferral().isDeferrable() && index.index().isActive() && isArbiter(index)) {
-                throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "ON CONFLICT does not support deferrable unique constraints as arbiters")
-                        .withSubject(table.name().constraintSubject(index.index().name()));
+                throw new TarnException(
+                                ErrorCode.OBJECT_NOT_IN_STATE,
+                                "ON CONFLICT does not support deferrable unique constraints as arbiters")
+                        .withSubject(
+                                table.name().constraintSubject(index.index().name()));
             }
             byte[] key = index.index().isAlwaysUnique() ? index.expectedKey(row) : null;
             if (key != null && index.mustBeUnique(key)) {

@@ -1,6 +1,5 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.ast.statement.AlterTableAction.SetTriggerMode.Mode;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.parser.ast.Identifier;
@@ -8,6 +7,7 @@ import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.statement.AlterCompositeType;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
+import org.tarndb.parser.ast.statement.AlterTableAction.SetTriggerMode.Mode;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.grammar.TarnParser;

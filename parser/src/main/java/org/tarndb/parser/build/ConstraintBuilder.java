@@ -43,7 +43,8 @@ final class ConstraintBuilder {
             return new TableConstraint.PrimaryKey(name, columns, deferrability, position);
         }
         if (body.UNIQUE() != null) {
-            return new TableConstraint.Unique(name, columns, nullsDistinct(body.nullsDistinct()), deferrability, position);
+            return new TableConstraint.Unique(
+                    name, columns, nullsDistinct(body.nullsDistinct()), deferrability, position);
         }
         return body.references() != null
                 ? foreignKey(name, columns, body.references(), position)
@@ -58,7 +59,8 @@ final class ConstraintBuilder {
             return new TableConstraint.PrimaryKey(name, columns, deferrability, position);
         }
         if (body.UNIQUE() != null) {
-            return new TableConstraint.Unique(name, columns, nullsDistinct(body.nullsDistinct()), deferrability, position);
+            return new TableConstraint.Unique(
+                    name, columns, nullsDistinct(body.nullsDistinct()), deferrability, position);
         }
         return body.references() != null
                 ? foreignKey(name, columns, body.references(), position)

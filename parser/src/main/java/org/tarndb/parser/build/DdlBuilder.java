@@ -1,8 +1,5 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.ast.statement.CreateTrigger;
-import org.tarndb.parser.ast.statement.RenameTrigger;
-import org.tarndb.parser.ast.statement.DropTrigger;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -37,15 +34,18 @@ import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateSequence;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
+import org.tarndb.parser.ast.statement.CreateTrigger;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.Drop;
+import org.tarndb.parser.ast.statement.DropTrigger;
 import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
+import org.tarndb.parser.ast.statement.RenameTrigger;
 import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TableConstraint;
@@ -387,10 +387,15 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     public Statement visitCreateTrigger(TarnParser.CreateTriggerContext context) {
         boolean instead = context.INSTEAD() != null;
         boolean valid = context.CONSTRAINT() != null
-                ? context.AFTER() != null && context.EACH() != null && context.ROW() != null && context.REFERENCING() == null
+                ? context.AFTER() != null
+                        && context.EACH() != null
+                        && context.ROW() != null
+                        && context.REFERENCING() == null
                 : context.referenced == null && context.deferrability() == null;
         if (!valid || instead != (context.OF() != null)) {
-            throw source.error(context, "invalid combination of trigger clauses",
+            throw source.error(
+                    context,
+                    "invalid combination of trigger clauses",
                     "Only a constraint trigger has FROM or DEFERRABLE. It must be AFTER and FOR EACH ROW, without REFERENCING.");
         }
         List<CreateTrigger.Event> events = new ArrayList<>();
@@ -407,7 +412,9 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 builders.names.identifier(context.identifier()),
                 context.REPLACE() != null,
                 context.CONSTRAINT() != null,
-                instead ? CreateTrigger.Timing.INSTEAD_OF : context.AFTER() != null ? CreateTrigger.Timing.AFTER : CreateTrigger.Timing.BEFORE,
+                instead
+                        ? CreateTrigger.Timing.INSTEAD_OF
+                        : context.AFTER() != null ? CreateTrigger.Timing.AFTER : CreateTrigger.Timing.BEFORE,
                 events,
                 columns,
                 name(context.table),
@@ -445,12 +452,20 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitDropTrigger(TarnParser.DropTriggerContext context) {
-        return new DropTrigger(builders.names.identifier(context.identifier()), name(context.qualifiedName()), context.ifExists() != null, source.position(context));
+        return new DropTrigger(
+                builders.names.identifier(context.identifier()),
+                name(context.qualifiedName()),
+                context.ifExists() != null,
+                source.position(context));
     }
 
     @Override
     public Statement visitRenameTrigger(TarnParser.RenameTriggerContext context) {
-        return new RenameTrigger(builders.names.identifier(context.identifier(0)), name(context.qualifiedName()), builders.names.identifier(context.identifier(1)), source.position(context));
+        return new RenameTrigger(
+                builders.names.identifier(context.identifier(0)),
+                name(context.qualifiedName()),
+                builders.names.identifier(context.identifier(1)),
+                source.position(context));
     }
 
     @Override

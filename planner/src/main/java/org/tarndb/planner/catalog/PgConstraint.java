@@ -1,18 +1,18 @@
 package org.tarndb.planner.catalog;
 
-import org.tarndb.storage.catalog.TriggerDef;
-import org.tarndb.storage.catalog.Deferral;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
 
 /**
  * A primary key, unique, foreign key, check or trigger constraint.
@@ -27,7 +27,8 @@ public record PgConstraint(
         @Nullable PgRelation index,
         @Nullable ForeignKeyDef foreignKey,
         @Nullable CheckDef check,
-        boolean onDomain, @Nullable TriggerDef trigger) {
+        boolean onDomain,
+        @Nullable TriggerDef trigger) {
     private static final Pattern WORD = Pattern.compile("'[^']*+'|\"[^\"]*+\"|[\\p{L}\\w$.]++");
 
     /** Returns the clause that declares a constraint of a domain. */
@@ -42,9 +43,9 @@ public record PgConstraint(
 
     /** Returns {@code pg_constraint.contype}. */
     public char type() {
-if (trigger != null) {
-return 't';
-}
+        if (trigger != null) {
+            return 't';
+        }
         if (index == null) {
             return Objects.requireNonNull(check).notNull() || check.condition().equals(DomainDef.NOT_NULL) ? 'n' : 'c';
         }
@@ -66,7 +67,8 @@ return 't';
     }
 
     public Deferral deferral() {
-        Deferral.Constraint own = trigger != null ? trigger : foreignKey != null ? foreignKey : index == null ? null : index.index();
+        Deferral.Constraint own =
+                trigger != null ? trigger : foreignKey != null ? foreignKey : index == null ? null : index.index();
         return own == null ? Deferral.NOT_DEFERRABLE : own.deferral();
     }
 
@@ -82,7 +84,9 @@ return 't';
     }
 
     public String definition(PgNames names, boolean pretty) {
-        return (trigger != null ? "TRIGGER" : condition(names, pretty)) + deferral().sql() + (isValidated() ? "" : " NOT VALID");
+        return (trigger != null ? "TRIGGER" : condition(names, pretty))
+                + deferral().sql()
+                + (isValidated() ? "" : " NOT VALID");
     }
 
     private String condition(PgNames names, boolean pretty) {
@@ -103,8 +107,7 @@ return 't';
         }
         return "FOREIGN KEY " + columns + " REFERENCES "
                 + names.printRelation(index.table().name()) + PgRelation.columnList(index.table(), indexColumns())
-                + action("UPDATE", foreignKey.onUpdate()) + action("DELETE", foreignKey.onDelete())
-                ;
+                + action("UPDATE", foreignKey.onUpdate()) + action("DELETE", foreignKey.onDelete());
     }
 
     private static String action(String event, ReferentialAction action) {

@@ -92,7 +92,9 @@ public record PgNames(PgObjects objects, SearchPath path) {
 
     /** Returns the name of a relation or function, with its schema unless the search path finds it. */
     public String print(SchemaObject object) {
-        ObjectName found = find(List.of(object.name().name()), name -> objects.catalog().find(object.namespace(), name).isEmpty() ? null : name);
+        ObjectName found = find(
+                List.of(object.name().name()),
+                name -> objects.catalog().find(object.namespace(), name).isEmpty() ? null : name);
         return object.name().equals(found) ? quote(object.name().name()) : qualified(object.name());
     }
 
@@ -154,7 +156,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
                     name + " on " + qualified(object.name())
                 };
             case TRIGGER -> new @Nullable Object[] {"trigger", null, null, name + " on " + qualified(object.name())};
-case DEFAULT ->
+            case DEFAULT ->
                 new @Nullable Object[] {"default value", null, null, "for " + qualified(object.name()) + "." + name};
             default -> new Object[] {address.kind().label(), schema, name, schema + "." + name};
         };

@@ -1,6 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import org.tarndb.storage.catalog.TriggerDef;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -35,6 +34,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.type.SqlType;
@@ -58,7 +58,7 @@ public final class PgObjects {
     private static final long PG_ATTRDEF_OID = 2604;
     private static final long PG_NAMESPACE_OID = 2615;
     public static final long PG_REWRITE_OID = 2618;
-private static final long PG_TRIGGER_OID = 2620;
+    private static final long PG_TRIGGER_OID = 2620;
     private static final long BUILT_IN_USER_OID = 10;
     private static final long FIRST_SYSTEM_VIEW_OID = 13001;
     private static final long FIRST_HASHED_OID = 1 << 30;
@@ -72,7 +72,7 @@ private static final long PG_TRIGGER_OID = 2620;
             entry("pg_attrdef", PG_ATTRDEF_OID),
             entry("pg_depend", 2608L),
             entry("pg_rewrite", PG_REWRITE_OID),
-entry("pg_trigger", PG_TRIGGER_OID),
+            entry("pg_trigger", PG_TRIGGER_OID),
             entry("pg_constraint", PG_CONSTRAINT_OID),
             entry("pg_namespace", PG_NAMESPACE_OID));
 
@@ -279,20 +279,30 @@ entry("pg_trigger", PG_TRIGGER_OID),
         for (PgRelation relation : relations) {
             IndexDef index = relation.index();
             if (index != null && index.constraint() && index.isActive()) {
-                constraints.add(new PgConstraint(relation.oid() + 1, index.name(), table, relation, null, null, false, null));
+                constraints.add(
+                        new PgConstraint(relation.oid() + 1, index.name(), table, relation, null, null, false, null));
             }
         }
         for (CheckDef check : table.checks()) {
-            constraints.add(
-                    new PgConstraint(TypeOids.ofObject(check.id()), check.name(), table, null, null, check, onDomain, null));
+            constraints.add(new PgConstraint(
+                    TypeOids.ofObject(check.id()), check.name(), table, null, null, check, onDomain, null));
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             PgRelation index = relation(PgRelation.indexOid(key.referencedTableId(), key.referencedIndexId()));
-            constraints.add(new PgConstraint(TypeOids.ofObject(key.id()), key.name(), table, index, key, null, false, null));
+            constraints.add(
+                    new PgConstraint(TypeOids.ofObject(key.id()), key.name(), table, index, key, null, false, null));
         }
         for (TriggerDef trigger : table.triggers()) {
             if (trigger.constraintName() != null) {
-                constraints.add(new PgConstraint(TypeOids.ofObject(trigger.id()) + 1, trigger.constraintName(), table, null, null, null, false, trigger));
+                constraints.add(new PgConstraint(
+                        TypeOids.ofObject(trigger.id()) + 1,
+                        trigger.constraintName(),
+                        table,
+                        null,
+                        null,
+                        null,
+                        false,
+                        trigger));
             }
         }
         return constraints;
@@ -331,11 +341,13 @@ entry("pg_trigger", PG_TRIGGER_OID),
                                 PG_ATTRDEF_OID, hashedOid(oid, Objects.requireNonNull(catalog.nameOf(address))), 0);
             case INDEX -> relation(indexOid) != null ? new Location(PG_CLASS_OID, indexOid, 0) : null;
             case CONSTRAINT -> {
-                long constraint = relation(indexOid) != null || catalog.contains(address.as(ObjectKind.TRIGGER)) ? indexOid + 1 : indexOid;
+                long constraint = relation(indexOid) != null || catalog.contains(address.as(ObjectKind.TRIGGER))
+                        ? indexOid + 1
+                        : indexOid;
                 yield constraint(constraint) != null ? new Location(PG_CONSTRAINT_OID, constraint, 0) : null;
             }
             case TRIGGER -> new Location(PG_TRIGGER_OID, TypeOids.ofObject(address.part()), 0);
-case COLUMN -> new Location(PG_CLASS_OID, oid, address.part());
+            case COLUMN -> new Location(PG_CLASS_OID, oid, address.part());
             default -> address.kind().isRelation() ? new Location(PG_CLASS_OID, oid, 0) : null;
         };
     }

@@ -107,7 +107,8 @@ public record PgRelation(
     }
 
     public boolean isPrimaryKey() {
-        return index != null && (index.id() == ForeignKeyDef.PRIMARY_KEY || index.shape().primary());
+        return index != null
+                && (index.id() == ForeignKeyDef.PRIMARY_KEY || index.shape().primary());
     }
 
     /** Returns the column name or expression at a zero-based position of an index. */

@@ -1,13 +1,11 @@
 package org.tarndb.planner.command;
 
-import java.util.Objects;
-import org.tarndb.storage.catalog.Deferral;
-import org.tarndb.storage.catalog.Namespace;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.QualifiedName;
@@ -24,7 +22,8 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.CheckDef;
-import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.Deferral;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.check.CheckResult;
@@ -140,12 +139,19 @@ public final class CommandPlanner {
                 throw errorAt(name, ErrorCode.UNDEFINED_OBJECT, "constraint \"" + name + "\" does not exist");
             }
             for (TableDef table : tables) {
-                long id = Objects.requireNonNull(names.catalog().findPart(table.id(), Namespace.CONSTRAINT, resolved.name())).part();
-                Deferral.Constraint found = table.foreignKey(id) != null ? table.foreignKey(id) : table.index(id) != null ? table.index(id) : table.trigger(id);
+                long id = Objects.requireNonNull(
+                                names.catalog().findPart(table.id(), Namespace.CONSTRAINT, resolved.name()))
+                        .part();
+                Deferral.Constraint found = table.foreignKey(id) != null
+                        ? table.foreignKey(id)
+                        : table.index(id) != null ? table.index(id) : table.trigger(id);
                 if (found != null && found.deferral().isDeferrable()) {
                     keys.add(found);
                 } else if (node.deferred()) {
-                    throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "constraint \"" + resolved.name() + "\" of " + table.describe() + " is not deferrable");
+                    throw errorAt(
+                            name,
+                            ErrorCode.WRONG_OBJECT_TYPE,
+                            "constraint \"" + resolved.name() + "\" of " + table.describe() + " is not deferrable");
                 }
             }
         }

@@ -1,9 +1,8 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.txn.statement.TriggerEvaluator;
-import java.util.function.BooleanSupplier;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
@@ -19,14 +18,15 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.statement.TriggerEvaluator;
 
 /**
  * The evaluator of check constraints, defaults and generated columns for one session. Confined to the session's thread.
  */
 public final class SessionRowEvaluator implements RowEvaluator {
     private final TableChecks.Cache checks;
-private final BooleanSupplier inReplicaRole;
-private final TriggerEvaluator triggers;
+    private final BooleanSupplier inReplicaRole;
+    private final TriggerEvaluator triggers;
     private final Supplier<? extends EvaluationContext> context;
     /** The assembler of the table that a referential action last updated. */
     private @Nullable RowAssembler lastAssembler;
@@ -36,7 +36,11 @@ private final TriggerEvaluator triggers;
      *
      * @param context supplies the context of the running statement
      */
-    public SessionRowEvaluator(TableChecks.Cache checks, Supplier<? extends EvaluationContext> context, BooleanSupplier inReplicaRole, TriggerEvaluator triggers) {
+    public SessionRowEvaluator(
+            TableChecks.Cache checks,
+            Supplier<? extends EvaluationContext> context,
+            BooleanSupplier inReplicaRole,
+            TriggerEvaluator triggers) {
         this.checks = checks;
         this.context = context;
         this.inReplicaRole = inReplicaRole;

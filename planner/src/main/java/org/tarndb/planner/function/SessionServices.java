@@ -69,11 +69,11 @@ public interface SessionServices {
     }
 
     /** Returns the number of triggers that are running. */
-default int triggerDepth() {
-return 0;
-}
+    default int triggerDepth() {
+        return 0;
+    }
 
-default int processId() {
+    default int processId() {
         throw noSession();
     }
 

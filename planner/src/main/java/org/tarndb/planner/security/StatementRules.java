@@ -1,6 +1,5 @@
 package org.tarndb.planner.security;
 
-import org.tarndb.parser.ast.statement.CreateTrigger;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -9,6 +8,7 @@ import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.CreateIndex;
+import org.tarndb.parser.ast.statement.CreateTrigger;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.ObjectType;
@@ -101,10 +101,12 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
     }
 
     public void createTrigger(CreateTrigger node) {
-find(node.table()).filter(object -> object.kind().hasRows()).forEach(table -> user.require(table, Privilege.TRIGGER));
-}
+        find(node.table())
+                .filter(object -> object.kind().hasRows())
+                .forEach(table -> user.require(table, Privilege.TRIGGER));
+    }
 
-public void truncate(Truncate node) {
+    public void truncate(Truncate node) {
         Set<SchemaObject> tables = new LinkedHashSet<>();
         for (SchemaObject table : node.tables().stream().flatMap(this::find).toList()) {
             if (node.behavior() == DropBehavior.CASCADE) {

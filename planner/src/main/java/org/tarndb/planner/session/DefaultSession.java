@@ -55,7 +55,7 @@ public final class DefaultSession implements Session {
     private final SessionSettings settings;
     private final StatementPreparer preparer;
     private final StatementExecutor executor;
-private final SessionTriggers triggers = new SessionTriggers(this);
+    private final SessionTriggers triggers = new SessionTriggers(this);
 
     private final SessionIdentity identity = new SessionIdentity(this);
 
@@ -86,8 +86,12 @@ private final SessionTriggers triggers = new SessionTriggers(this);
         this.transaction = new SessionTransaction(
                 engine.database(),
                 retained,
-                new SessionRowEvaluator(engine.checks(), () -> executor().currentContext(), () -> settings().isReplica(), triggers),
-cancellation -> executor().fireDeferredTriggers(cancellation),
+                new SessionRowEvaluator(
+                        engine.checks(),
+                        () -> executor().currentContext(),
+                        () -> settings().isReplica(),
+                        triggers),
+                cancellation -> executor().fireDeferredTriggers(cancellation),
                 () -> afterTransaction(false));
         this.settings = new SessionSettings(
                 this,
@@ -389,10 +393,10 @@ cancellation -> executor().fireDeferredTriggers(cancellation),
     }
 
     SessionTriggers triggers() {
-return triggers;
-}
+        return triggers;
+    }
 
-SessionSettings settings() {
+    SessionSettings settings() {
         return settings;
     }
 

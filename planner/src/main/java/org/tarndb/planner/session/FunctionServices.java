@@ -43,11 +43,11 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
-public int triggerDepth() {
-return session.triggers().depth();
-}
+    public int triggerDepth() {
+        return session.triggers().depth();
+    }
 
-@Override
+    @Override
     public int processId() {
         return session.processId();
     }

@@ -1,12 +1,12 @@
 package org.tarndb.planner.session;
 
-import java.util.function.Function;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
@@ -103,7 +103,10 @@ final class RoutineCalls {
                 return invoke(routine, new Invocation(arguments, caller, rows, trigger));
             }
             UserDef owner = attributes.securityDefiner() ? ownerOf(definition, caller) : null;
-            return runAs(owner, attributes.settings(), () -> inNewContext(caller, own -> invoke(routine, new Invocation(arguments, own, rows, trigger))));
+            return runAs(
+                    owner,
+                    attributes.settings(),
+                    () -> inNewContext(caller, own -> invoke(routine, new Invocation(arguments, own, rows, trigger))));
         } catch (StackOverflowError e) {
             throw StackDepth.exceeded(); // A deep expression can need more than the checked reserve.
         } finally {
@@ -113,12 +116,15 @@ final class RoutineCalls {
     }
 
     /** Calls a trigger function as another user. */
-    @Nullable Object callAs(UserDef user, StatementContext caller, Routine routine, TriggerData trigger) {
-        return runAs(user, Map.of(), () -> inNewContext(caller, own -> call(own, routine, new Object[0], null, trigger)));
+    @Nullable
+    Object callAs(UserDef user, StatementContext caller, Routine routine, TriggerData trigger) {
+        return runAs(
+                user, Map.of(), () -> inNewContext(caller, own -> call(own, routine, new Object[0], null, trigger)));
     }
 
     /** Runs an action in a context that has the current user and settings. */
-    private @Nullable Object inNewContext(StatementContext caller, Function<StatementContext, @Nullable Object> action) {
+    private @Nullable Object inNewContext(
+            StatementContext caller, Function<StatementContext, @Nullable Object> action) {
         StatementContext own = session.executor().newContext(caller.parameters(), caller.cancellation());
         own.enter(caller, false);
         own.setView(caller.view());

@@ -56,12 +56,12 @@ final class SessionSettings {
     private static final int BYTES_PER_VALUE = 64;
 
     private enum ReplicationRole {
-ORIGIN,
-REPLICA,
-LOCAL
-}
+        ORIGIN,
+        REPLICA,
+        LOCAL
+    }
 
-/** A parameter. Passing the result of {@code saver} to the setter restores its state. */
+    /** A parameter. Passing the result of {@code saver} to the setter restores its state. */
     private record Parameter(
             String defaultValue, Supplier<String> getter, Supplier<String> saver, Consumer<String> setter) {}
 
@@ -97,7 +97,7 @@ LOCAL
     private long timeoutNanos;
     private long slowStatementNanos = -1;
     private OnlineDdl onlineDdl = OnlineDdl.OFF;
-private ReplicationRole replicationRole = ReplicationRole.ORIGIN;
+    private ReplicationRole replicationRole = ReplicationRole.ORIGIN;
 
     SessionSettings(DefaultSession session, RetainedMemory.Account retained, SessionInfo info) {
         this.retained = retained;
@@ -127,7 +127,7 @@ private ReplicationRole replicationRole = ReplicationRole.ORIGIN;
                 () -> print(onlineDdl),
                 text -> onlineDdl = parse("online_ddl", text, OnlineDdl.values()));
         define("session_replication_role", "origin", () -> print(replicationRole), this::setReplicationRole);
-defineTransactionParameters(session.transaction());
+        defineTransactionParameters(session.transaction());
         defineIdentityParameters(session.identity());
         defineCompatibilityParameters();
     }
@@ -223,7 +223,7 @@ defineTransactionParameters(session.transaction());
         defineStored("max_index_keys", "32", "32");
         defineStored("password_encryption", "scram-sha-256", "scram-sha-256");
         defineStored("row_security", "on", BOOLEAN);
-        
+
         defineStored("standard_conforming_strings", "on", "on|true");
         defineStored("synchronous_commit", "on", BOOLEAN + "|local");
         defineStored("transaction_timeout", "0", "0");

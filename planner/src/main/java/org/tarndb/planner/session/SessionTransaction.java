@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import java.util.function.Consumer;
 import static org.tarndb.txn.isolation.IsolationLevel.READ_COMMITTED;
 import static org.tarndb.txn.isolation.IsolationLevel.REPEATABLE_READ;
 import static org.tarndb.txn.isolation.IsolationLevel.SERIALIZABLE;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,7 +59,7 @@ final class SessionTransaction {
     private final RetainedMemory.Account retained;
     private final RowEvaluator rowEvaluator;
     private final Consumer<Cancellation> deferredTriggers;
-private final Runnable onAbort;
+    private final Runnable onAbort;
     private final SessionLocks locks;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
 
@@ -105,8 +105,12 @@ private final Runnable onAbort;
      * @param onAbort runs when an error has ended a transaction outside a block
      */
     SessionTransaction(
-            Database database, RetainedMemory.Account retained, RowEvaluator rowEvaluator, Consumer<Cancellation> deferredTriggers, Runnable onAbort) {
-this.deferredTriggers = deferredTriggers;
+            Database database,
+            RetainedMemory.Account retained,
+            RowEvaluator rowEvaluator,
+            Consumer<Cancellation> deferredTriggers,
+            Runnable onAbort) {
+        this.deferredTriggers = deferredTriggers;
         this.onAbort = onAbort;
         this.retained = retained;
         this.database = database;

@@ -1,32 +1,33 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.storage.catalog.UserDef;
-import org.tarndb.planner.function.Routine;
-import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.RoutineDef;
-import org.tarndb.planner.exec.statement.StatementContext;
-import java.util.List;
-import org.tarndb.planner.function.RoutineLanguage.TriggerData;
-import java.util.Map;
-import org.tarndb.txn.statement.TriggerEvaluator;
-import org.tarndb.planner.expr.Call;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.planner.constraint.TriggerConditions;
-import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.storage.catalog.TriggerDef;
-import java.util.function.IntFunction;
-import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.planner.exec.modify.RowExpr;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.storage.catalog.Catalog;
-import java.util.HashMap;
-import org.tarndb.storage.error.TarnException;
-import java.util.Objects;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.constraint.TriggerConditions;
+import org.tarndb.planner.exec.modify.RowExpr;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.function.Routine;
+import org.tarndb.planner.function.RoutineLanguage.TriggerData;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.statement.TriggerEvaluator;
+
 /** The part of a session that evaluates the conditions of triggers and calls their functions. Not thread-safe. */
 final class SessionTriggers implements TriggerEvaluator {
     private final DefaultSession session;
@@ -35,9 +36,9 @@ final class SessionTriggers implements TriggerEvaluator {
     private final Map<Long, RowExpr> conditions = new HashMap<>();
 
     /** The last routine of each trigger, by its ID. The session finds the compiled body by the routine's identity. */
-private final Map<Long, Routine> routines = new HashMap<>();
+    private final Map<Long, Routine> routines = new HashMap<>();
 
-private @Nullable Catalog compiledFor;
+    private @Nullable Catalog compiledFor;
     private int depth;
 
     SessionTriggers(DefaultSession session) {
@@ -58,16 +59,18 @@ private @Nullable Catalog compiledFor;
         if (catalog != compiledFor) {
             compiledFor = catalog;
             conditions.clear();
-routines.clear();
+            routines.clear();
         }
     }
 
     @Override
-    public boolean test(Catalog catalog, SchemaObject relation, TriggerDef trigger, IntFunction<@Nullable Object> values) {
+    public boolean test(
+            Catalog catalog, SchemaObject relation, TriggerDef trigger, IntFunction<@Nullable Object> values) {
         follow(catalog);
         RowExpr condition = conditions.get(trigger.id());
         if (condition == null) {
-            Expression node = new SqlParser().parseExpression(Objects.requireNonNull(trigger.condition()).text());
+            Expression node = new SqlParser()
+                    .parseExpression(Objects.requireNonNull(trigger.condition()).text());
             BindContext context = BindContext.of(catalog, session.searchPath());
             condition = new RowExpr(context.inStoredSql(() -> TriggerConditions.bind(node, relation, context)));
             conditions.put(trigger.id(), condition);
@@ -86,7 +89,9 @@ routines.clear();
         if (routine == null || routine.table() != call.relation()) {
             // An earlier trigger of the statement may have dropped the function.
             if (!(catalog.object(function.id()) instanceof RoutineDef definition)) {
-                throw new TarnException(ErrorCode.UNDEFINED_FUNCTION, "the function of trigger \"" + call.trigger().name() + "\" has been dropped");
+                throw new TarnException(
+                        ErrorCode.UNDEFINED_FUNCTION,
+                        "the function of trigger \"" + call.trigger().name() + "\" has been dropped");
             }
             routine = Routine.ofTrigger(definition, call.relation());
             routines.put(call.trigger().id(), routine);
@@ -102,7 +107,8 @@ routines.clear();
 
     private @Nullable Object invoke(Routine routine, Call call, Catalog catalog) {
         TriggerDef trigger = call.trigger();
-        Map<String, Iterable<List<@Nullable Object>>> tables = trigger.hasTransitionTables() ? new HashMap<>() : Map.of();
+        Map<String, Iterable<List<@Nullable Object>>> tables =
+                trigger.hasTransitionTables() ? new HashMap<>() : Map.of();
         if (trigger.oldTable() != null) {
             tables.put(trigger.oldTable(), call.oldRows());
         }
@@ -110,7 +116,12 @@ routines.clear();
             tables.put(trigger.newTable(), call.newRows());
         }
         TriggerData data = new TriggerData(
-                trigger.name(), trigger.timing().sql(), trigger.level(), call.event().name(), call.relation(), trigger.arguments(),
+                trigger.name(),
+                trigger.timing().sql(),
+                trigger.level(),
+                call.event().name(),
+                call.relation(),
+                trigger.arguments(),
                 call.oldRow() == null ? null : Arrays.asList(call.oldRow()),
                 call.newRow() == null ? null : Arrays.asList(call.newRow()),
                 tables);
@@ -120,7 +131,8 @@ routines.clear();
         }
         UserDef user = catalog.access().user(call.userId());
         if (user == null) {
-            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "the user of trigger \"" + trigger.name() + "\" has been dropped");
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_OBJECT, "the user of trigger \"" + trigger.name() + "\" has been dropped");
         }
         return session.routines().callAs(user, caller, routine, data);
     }
@@ -128,7 +140,9 @@ routines.clear();
     /** Skips an update unless it changes how some value is stored, as from 1.0 to 1.00. */
     private static @Nullable Object @Nullable [] suppressRedundantUpdate(Call call) {
         if (call.trigger().timing() != TriggerDef.Timing.BEFORE || call.oldRow() == null || call.newRow() == null) {
-            throw new TarnException(ErrorCode.TRIGGER_PROTOCOL_VIOLATED, TriggerDef.SUPPRESS_REDUNDANT_UPDATES + " must be fired BEFORE UPDATE and FOR EACH ROW");
+            throw new TarnException(
+                    ErrorCode.TRIGGER_PROTOCOL_VIOLATED,
+                    TriggerDef.SUPPRESS_REDUNDANT_UPDATES + " must be fired BEFORE UPDATE and FOR EACH ROW");
         }
         RowLayout layout = ((TableDef) call.relation()).layout();
         return Arrays.equals(layout.encode(call.oldRow()), layout.encode(call.newRow())) ? null : call.newRow();

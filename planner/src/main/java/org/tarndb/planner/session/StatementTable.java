@@ -1,9 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.parser.ast.statement.CreateTrigger;
-import org.tarndb.planner.command.ddl.TriggerCommands;
-import org.tarndb.parser.ast.statement.RenameTrigger;
-import org.tarndb.parser.ast.statement.DropTrigger;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +38,7 @@ import org.tarndb.parser.ast.statement.CreateSequence;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateTag;
+import org.tarndb.parser.ast.statement.CreateTrigger;
 import org.tarndb.parser.ast.statement.CreateUser;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.ast.statement.Delete;
@@ -50,6 +47,7 @@ import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.DropOwned;
 import org.tarndb.parser.ast.statement.DropPublication;
 import org.tarndb.parser.ast.statement.DropTag;
+import org.tarndb.parser.ast.statement.DropTrigger;
 import org.tarndb.parser.ast.statement.DropUser;
 import org.tarndb.parser.ast.statement.ExpireSnapshots;
 import org.tarndb.parser.ast.statement.Explain;
@@ -63,6 +61,7 @@ import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
+import org.tarndb.parser.ast.statement.RenameTrigger;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
 import org.tarndb.parser.ast.statement.SessionStatement.Close;
@@ -105,6 +104,7 @@ import org.tarndb.planner.command.ddl.ReindexPlan;
 import org.tarndb.planner.command.ddl.RoutineHandler;
 import org.tarndb.planner.command.ddl.SequenceCommands;
 import org.tarndb.planner.command.ddl.TableCommands;
+import org.tarndb.planner.command.ddl.TriggerCommands;
 import org.tarndb.planner.command.ddl.TypeHandler;
 import org.tarndb.planner.command.ddl.UserCommands;
 import org.tarndb.planner.command.snapshot.AlterPublicationPlan;
@@ -161,8 +161,8 @@ final class StatementTable {
         schemaObjects();
         routines();
         indexes();
-triggers();
-users();
+        triggers();
+        users();
         administration();
         tableSnapshots();
     }
@@ -292,8 +292,16 @@ users();
 
     private static void triggers() {
         define(CreateTrigger.class, "CREATE TRIGGER", StatementRules::createTrigger, ddl(TriggerCommands::create));
-        define(RenameTrigger.class, "ALTER TRIGGER", owner(ObjectType.TABLE, RenameTrigger::table), ddl(TriggerCommands::rename));
-        define(DropTrigger.class, "DROP TRIGGER", owner(ObjectType.TABLE, DropTrigger::table), ddl(TriggerCommands::drop));
+        define(
+                RenameTrigger.class,
+                "ALTER TRIGGER",
+                owner(ObjectType.TABLE, RenameTrigger::table),
+                ddl(TriggerCommands::rename));
+        define(
+                DropTrigger.class,
+                "DROP TRIGGER",
+                owner(ObjectType.TABLE, DropTrigger::table),
+                ddl(TriggerCommands::drop));
     }
 
     private static void users() {

@@ -59,7 +59,10 @@ final class TableDescriptions {
         if (table.hasPrimaryKey()) {
             indexes.add(describePrimaryKey(table));
         }
-        table.indexes().stream().filter(IndexDef::isActive).forEach(index -> indexes.add(index.shape().primary() ? 0 : indexes.size(), describeIndex(table, index)));
+        table.indexes().stream()
+                .filter(IndexDef::isActive)
+                .forEach(index ->
+                        indexes.add(index.shape().primary() ? 0 : indexes.size(), describeIndex(table, index)));
         return new TableInfo(
                 name.schema(),
                 name.name(),
@@ -133,7 +136,11 @@ final class TableDescriptions {
                         : describeKeyColumn(table, part.ordinal(), part.descending()))
                 .toList();
         return new TableInfo.Index(
-                index.name(), index.shape().primary(), index.unique(), key, index.shape().predicate());
+                index.name(),
+                index.shape().primary(),
+                index.unique(),
+                key,
+                index.shape().predicate());
     }
 
     private static TableInfo.ForeignKey describeForeignKey(Catalog catalog, TableDef table, ForeignKeyDef key) {

@@ -1,6 +1,5 @@
 package org.tarndb.planner.system;
 
-import org.tarndb.storage.catalog.Deferral;
 import static java.util.Objects.requireNonNull;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
@@ -13,6 +12,7 @@ import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -28,7 +28,8 @@ final class ConstraintViews {
             String name,
             String type,
             List<Integer> key,
-            @Nullable ForeignKeyDef foreignKey, Deferral deferral) {
+            @Nullable ForeignKeyDef foreignKey,
+            Deferral deferral) {
         ObjectName qualifiedName() {
             return new ObjectName(table.name().schema(), name);
         }
@@ -58,19 +59,34 @@ final class ConstraintViews {
         return scan.visible(TableDef.class).flatMap(table -> {
             List<Constraint> all = new ArrayList<>();
             if (table.hasPrimaryKey()) {
-                all.add(new Constraint(table, table.primaryKeyName(), "PRIMARY KEY", table.primaryKey(), null, Deferral.NOT_DEFERRABLE));
+                all.add(new Constraint(
+                        table,
+                        table.primaryKeyName(),
+                        "PRIMARY KEY",
+                        table.primaryKey(),
+                        null,
+                        Deferral.NOT_DEFERRABLE));
             }
             for (IndexDef index : table.indexes()) {
                 if (index.isUniqueConstraint() && index.isActive()) {
                     List<Integer> key =
                             index.columns().stream().map(IndexColumn::ordinal).toList();
-                    all.add(new Constraint(table, index.name(), index.shape().primary() ? "PRIMARY KEY" : "UNIQUE", key, null, index.deferral()));
+                    all.add(new Constraint(
+                            table,
+                            index.name(),
+                            index.shape().primary() ? "PRIMARY KEY" : "UNIQUE",
+                            key,
+                            null,
+                            index.deferral()));
                 }
             }
-            table.checks().forEach(check -> all.add(new Constraint(table, check.name(), "CHECK", List.of(), null, Deferral.NOT_DEFERRABLE)));
+            table.checks()
+                    .forEach(check -> all.add(
+                            new Constraint(table, check.name(), "CHECK", List.of(), null, Deferral.NOT_DEFERRABLE)));
             table.foreignKeys().stream()
                     .filter(ForeignKeyDef::isActive)
-                    .forEach(key -> all.add(new Constraint(table, key.name(), "FOREIGN KEY", key.columns(), key, key.deferral())));
+                    .forEach(key -> all.add(
+                            new Constraint(table, key.name(), "FOREIGN KEY", key.columns(), key, key.deferral())));
             return all.stream();
         });
     }

@@ -88,7 +88,8 @@ public final class InformationSchema {
                         List.of(privileges("table_privileges", true), privileges("role_table_grants", false)),
                         DomainViews.all(),
                         List.of(userDefinedTypes(), attributes()),
-                        ConstraintViews.all(), TriggerViews.standard(),
+                        ConstraintViews.all(),
+                        TriggerViews.standard(),
                         List.of(indexes(), indexColumns()),
                         new MonitoringViews(database).all())
                 .flatMap(List::stream)
@@ -422,7 +423,12 @@ public final class InformationSchema {
                                     table, table.primaryKeyName(), new IndexShape(key, true), true, IndexState.ACTIVE)),
                     table.indexes().stream()
                             .filter(index -> !index.isReplacement())
-                            .map(index -> new Index(table, index.name(), index.shape(), index.shape().primary(), index.state())));
+                            .map(index -> new Index(
+                                    table,
+                                    index.name(),
+                                    index.shape(),
+                                    index.shape().primary(),
+                                    index.state())));
         });
     }
 

@@ -53,7 +53,14 @@ final class PgCatalog {
 
     static {
         Stream.of(
-                        List.of(namespaces(), database(), roles(), users(), settings(), descriptions(), TriggerViews.pgTrigger()),
+                        List.of(
+                                namespaces(),
+                                database(),
+                                roles(),
+                                users(),
+                                settings(),
+                                descriptions(),
+                                TriggerViews.pgTrigger()),
                         fixedViews(),
                         PgRelationViews.all(),
                         PgConstraintViews.all(),

@@ -53,7 +53,9 @@ final class PgConstraintViews {
                         "indnullsnotdistinct bool",
                         i -> !i.requireIndex().shape().nullsDistinct())
                 .column("indisprimary bool", PgRelation::isPrimaryKey)
-                .constants("indisexclusion bool=f").column("indimmediate bool", i -> !i.requireIndex().deferral().isDeferrable()).constants("indisclustered bool=f")
+                .constants("indisexclusion bool=f")
+                .column("indimmediate bool", i -> !i.requireIndex().deferral().isDeferrable())
+                .constants("indisclustered bool=f")
                 .column("indisvalid bool", i -> i.requireIndex().isActive())
                 .column("indisready bool", i -> i.requireIndex().isActive())
                 .constants("indislive bool=t, indisreplident bool=f")
@@ -114,7 +116,9 @@ final class PgConstraintViews {
                 .constants("conislocal bool=t, coninhcount int2=0")
                 .column("connoinherit bool", c -> c.check() == null)
                 .constants("conperiod bool=f")
-                .column("conkey int2[]", c -> c.onDomain() || c.trigger() != null ? null : numbers(c.table(), c.columns()))
+                .column(
+                        "conkey int2[]",
+                        c -> c.onDomain() || c.trigger() != null ? null : numbers(c.table(), c.columns()))
                 .column(
                         "confkey int2[]",
                         c -> c.foreignKey() == null

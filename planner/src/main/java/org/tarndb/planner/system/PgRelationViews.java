@@ -114,7 +114,9 @@ final class PgRelationViews {
 
     /** PostgreSQL enforces foreign keys with triggers, so psql looks for them only if a table has triggers. */
     private static boolean hasTriggers(PgRelation relation, Scan scan) {
-        if (relation.index() == null && relation.object() != null && !relation.object().triggers().isEmpty()) {
+        if (relation.index() == null
+                && relation.object() != null
+                && !relation.object().triggers().isEmpty()) {
             return true;
         }
         return relation.kind() == 'r'

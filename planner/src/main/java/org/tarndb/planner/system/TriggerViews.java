@@ -1,22 +1,22 @@
 package org.tarndb.planner.system;
 
-import java.util.stream.Collectors;
-import org.tarndb.planner.catalog.PgTrigger;
-import org.tarndb.planner.catalog.PgNames;
-import java.util.stream.Stream;
-import org.tarndb.storage.catalog.TriggerDef;
-import java.util.List;
-import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.type.TypeOids;
-import org.tarndb.storage.catalog.Catalog;
-import java.nio.charset.StandardCharsets;
-import org.tarndb.storage.catalog.ObjectAddress;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgTrigger;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.planner.system.ViewBuilder.Scan;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TriggerDef.Event;
+import org.tarndb.storage.type.TypeOids;
 
 /** The views that describe triggers. Foreign keys have no internal triggers. */
 final class TriggerViews {
@@ -43,14 +43,27 @@ final class TriggerViews {
                 .column("tgtype int2", PgTrigger::type)
                 .column("tgenabled text", t -> t.trigger().mode().name().charAt(0))
                 .constants("tgisinternal bool=f")
-                .column("tgconstrrelid oid", t -> t.trigger().referencedTableId() == 0 ? 0 : TypeOids.ofObject(t.trigger().referencedTableId()))
+                .column(
+                        "tgconstrrelid oid",
+                        t -> t.trigger().referencedTableId() == 0
+                                ? 0
+                                : TypeOids.ofObject(t.trigger().referencedTableId()))
                 .constants("tgconstrindid oid=0")
                 .column("tgconstraint oid", t -> t.trigger().constraintName() == null ? 0 : t.oid() + 1)
                 .column("tgdeferrable bool", t -> t.trigger().deferral().isDeferrable())
                 .column("tginitdeferred bool", t -> t.trigger().deferral().isInitiallyDeferred())
                 .column("tgnargs int2", t -> t.trigger().arguments().size())
-                .column("tgattr int2vector", t -> t.trigger().columns().stream().map(Integer::longValue).toList())
-                .column("tgargs bytea", t -> t.trigger().arguments().stream().map(text -> text + '\0').collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8))
+                .column(
+                        "tgattr int2vector",
+                        t -> t.trigger().columns().stream()
+                                .map(Integer::longValue)
+                                .toList())
+                .column(
+                        "tgargs bytea",
+                        t -> t.trigger().arguments().stream()
+                                .map(text -> text + '\0')
+                                .collect(Collectors.joining())
+                                .getBytes(StandardCharsets.UTF_8))
                 .column("tgqual text", t -> t.condition(true))
                 .column("tgoldtable name", t -> t.trigger().oldTable())
                 .column("tgnewtable name", t -> t.trigger().newTable())
@@ -67,17 +80,31 @@ final class TriggerViews {
     }
 
     private static ViewBuilder<?> triggers() {
-        return view("triggers", scan -> visible(scan).flatMap(owner -> owner.trigger().events().stream()
-                        .filter(event -> event != Event.TRUNCATE)
-                        .map(event -> new Use<>(owner, event))))
+        return view(
+                        "triggers",
+                        scan -> visible(scan)
+                                .flatMap(owner -> owner.trigger().events().stream()
+                                        .filter(event -> event != Event.TRUNCATE)
+                                        .map(event -> new Use<>(owner, event))))
                 .name("trigger", Use::name)
                 .text("event_manipulation", use -> use.item.name())
                 .text("event_object_catalog", use -> Catalog.SQL_NAME)
                 .text("event_object_schema", use -> use.name().schema())
-                .column("event_object_table name", use -> use.owner.relation().name().name())
+                .column(
+                        "event_object_table name",
+                        use -> use.owner.relation().name().name())
                 .column("action_order int4", TriggerViews::order)
-                .column("action_condition varchar", (use, scan) -> scan.services().authorizer().owns(ObjectAddress.of(use.owner.relation())) ? use.owner.condition(false) : null)
-                .column("action_statement varchar", (use, scan) -> use.owner.action(scan.catalog(), new PgNames(scan.objects(), scan.context().session().searchPath())::print))
+                .column(
+                        "action_condition varchar",
+                        (use, scan) -> scan.services().authorizer().owns(ObjectAddress.of(use.owner.relation()))
+                                ? use.owner.condition(false)
+                                : null)
+                .column(
+                        "action_statement varchar",
+                        (use, scan) -> use.owner.action(
+                                scan.catalog(),
+                                new PgNames(
+                                        scan.objects(), scan.context().session().searchPath())::print))
                 .text("action_orientation", use -> use.trigger().level())
                 .text("action_timing", use -> use.trigger().timing().sql())
                 .column("action_reference_old_table name", use -> use.trigger().oldTable())
@@ -89,17 +116,25 @@ final class TriggerViews {
     /** Returns a trigger's position among those that fire at the same point. */
     private static int order(Use<Event> use) {
         return use.owner.relation().triggers().stream()
-                .filter(other -> other.timing() == use.trigger().timing() && other.forEachRow() == use.trigger().forEachRow() && other.events().contains(use.item))
-                .toList()
-                .indexOf(use.trigger()) + 1;
+                        .filter(other -> other.timing() == use.trigger().timing()
+                                && other.forEachRow() == use.trigger().forEachRow()
+                                && other.events().contains(use.item))
+                        .toList()
+                        .indexOf(use.trigger())
+                + 1;
     }
 
     private static ViewBuilder<?> updateColumns() {
-        return view("triggered_update_columns", scan -> visible(scan).flatMap(owner -> owner.columnNames().map(column -> new Use<>(owner, column))))
+        return view(
+                        "triggered_update_columns",
+                        scan -> visible(scan)
+                                .flatMap(owner -> owner.columnNames().map(column -> new Use<>(owner, column))))
                 .name("trigger", Use::name)
                 .text("event_object_catalog", use -> Catalog.SQL_NAME)
                 .text("event_object_schema", use -> use.name().schema())
-                .column("event_object_table name", use -> use.owner.relation().name().name())
+                .column(
+                        "event_object_table name",
+                        use -> use.owner.relation().name().name())
                 .column("event_object_column name", Use::item)
                 .key(Key.NAME, "event_object_table", "trigger_name");
     }

@@ -133,7 +133,7 @@ public final class DropSet {
                                 ? ""
                                 : " on " + describe(ObjectAddress.table(address.id())));
             case TRIGGER -> "trigger " + name + " on " + describe(ObjectAddress.of(catalog.containerOf(address)));
-case DEFAULT -> "default value for " + describe(address.as(ObjectKind.COLUMN));
+            case DEFAULT -> "default value for " + describe(address.as(ObjectKind.COLUMN));
             case PUBLISHED_TABLE ->
                 "publication of " + describe(ObjectAddress.table(address.part())) + " in publication " + address.name();
             default ->

@@ -26,7 +26,8 @@ public record ForeignKeyDef(
         @Stored(8) boolean deferrable,
         @Stored(9) boolean initiallyDeferred,
         @Stored(10) long supportingIndexId,
-        @Stored(11) ForeignKeyState state) implements Deferral.Constraint {
+        @Stored(11) ForeignKeyState state)
+        implements Deferral.Constraint {
     /** The index ID that denotes the primary key. */
     public static final long PRIMARY_KEY = 0;
 
@@ -82,10 +83,13 @@ public record ForeignKeyDef(
 
     @Override
     public Deferral deferral() {
-        return initiallyDeferred ? Deferral.INITIALLY_DEFERRED : deferrable ? Deferral.INITIALLY_IMMEDIATE : Deferral.NOT_DEFERRABLE;
+        return initiallyDeferred
+                ? Deferral.INITIALLY_DEFERRED
+                : deferrable ? Deferral.INITIALLY_IMMEDIATE : Deferral.NOT_DEFERRABLE;
     }
 
-    private ForeignKeyDef with(String newName, List<Integer> newColumns, long newIndexId, ForeignKeyState newState, Deferral newDeferral) {
+    private ForeignKeyDef with(
+            String newName, List<Integer> newColumns, long newIndexId, ForeignKeyState newState, Deferral newDeferral) {
         return new ForeignKeyDef(
                 id,
                 newName,
@@ -94,7 +98,9 @@ public record ForeignKeyDef(
                 referencedIndexId,
                 onDelete,
                 onUpdate,
-                newDeferral.isDeferrable(), newDeferral.isInitiallyDeferred(), newIndexId,
+                newDeferral.isDeferrable(),
+                newDeferral.isInitiallyDeferred(),
+                newIndexId,
                 newState);
     }
 

@@ -24,7 +24,8 @@ public record IndexDef(
         @Stored(5) boolean constraint,
         @Stored(6) IndexState state,
         @Stored(7) SortedMap<String, String> options,
-        @Stored(8) long replaces) implements Deferral.Constraint {
+        @Stored(8) long replaces)
+        implements Deferral.Constraint {
     /** The value of {@code replaces} for an ordinary index. */
     public static final long NO_INDEX = 0;
 

@@ -25,7 +25,9 @@ public record IndexShape(
         @Stored(3) boolean nullsDistinct,
         @Stored(4) List<Integer> included,
         @Stored(value = 5, nullable = true) @Nullable String predicate,
-        @Stored(6) List<ObjectAddress> uses, @Stored(7) Deferral deferral, @Stored(8) boolean primary) {
+        @Stored(6) List<ObjectAddress> uses,
+        @Stored(7) Deferral deferral,
+        @Stored(8) boolean primary) {
     public IndexShape {
         columns = List.copyOf(columns);
         included = List.copyOf(included);
@@ -33,7 +35,13 @@ public record IndexShape(
     }
 
     /** Creates a shape that is not deferrable. */
-    public IndexShape(List<IndexColumn> columns, boolean unique, boolean nullsDistinct, List<Integer> included, @Nullable String predicate, List<ObjectAddress> uses) {
+    public IndexShape(
+            List<IndexColumn> columns,
+            boolean unique,
+            boolean nullsDistinct,
+            List<Integer> included,
+            @Nullable String predicate,
+            List<ObjectAddress> uses) {
         this(columns, unique, nullsDistinct, included, predicate, uses, Deferral.NOT_DEFERRABLE, false);
     }
 
@@ -102,7 +110,9 @@ public record IndexShape(
                 nullsDistinct,
                 included,
                 predicate == null ? null : mapper.apply(predicate),
-                uses, deferral, primary);
+                uses,
+                deferral,
+                primary);
     }
 
     /** Returns a copy with the column ordinals remapped, as needed after a column is dropped. */
@@ -116,6 +126,8 @@ public record IndexShape(
                 nullsDistinct,
                 included.stream().map(mapper).toList(),
                 predicate,
-                uses, deferral, primary);
+                uses,
+                deferral,
+                primary);
     }
 }

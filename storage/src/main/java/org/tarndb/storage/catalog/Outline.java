@@ -57,14 +57,16 @@ final class Outline {
         if (trigger.referencedTableId() != 0) {
             depend(address, Dependency.Type.AUTOMATIC, List.of(ObjectAddress.table(trigger.referencedTableId())));
         }
-        List<ObjectAddress> uses = new ArrayList<>(trigger.condition() == null ? List.of() : trigger.condition().uses());
+        List<ObjectAddress> uses = new ArrayList<>(
+                trigger.condition() == null ? List.of() : trigger.condition().uses());
         trigger.columns().forEach(number -> uses.add(ObjectAddress.of(ObjectKind.COLUMN, 0, number)));
         if (trigger.function() != null) {
             uses.add(trigger.function());
         }
         depend(address, Dependency.Type.NORMAL, uses);
         if (trigger.constraintName() != null) {
-            ObjectAddress constraint = add(ObjectKind.CONSTRAINT, trigger.id(), trigger.constraintName(), Namespace.CONSTRAINT);
+            ObjectAddress constraint =
+                    add(ObjectKind.CONSTRAINT, trigger.id(), trigger.constraintName(), Namespace.CONSTRAINT);
             depend(constraint, Dependency.Type.INTERNAL, List.of(address));
         }
     }

@@ -39,7 +39,7 @@ public sealed interface SchemaObject
 
     /** Returns the highest object ID that the definition has consumed. */
     default long highestId() {
- return triggers().stream().map(TriggerDef::id).reduce(id(), Math::max);
+        return triggers().stream().map(TriggerDef::id).reduce(id(), Math::max);
     }
 
     /** Returns the object with the types of its columns updated, or the same instance if the function changes none. */
@@ -62,12 +62,18 @@ public sealed interface SchemaObject
     }
 
     default @Nullable TriggerDef trigger(long triggerId) {
-        return triggers().stream().filter(trigger -> trigger.id() == triggerId).findFirst().orElse(null);
+        return triggers().stream()
+                .filter(trigger -> trigger.id() == triggerId)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns whether the relation has a row-level trigger for an event, even a disabled one. */
     default boolean hasRowTrigger(TriggerDef.Timing timing, TriggerDef.Event event) {
-        return triggers().stream().anyMatch(trigger -> trigger.forEachRow() && trigger.timing() == timing && trigger.events().contains(event));
+        return triggers().stream()
+                .anyMatch(trigger -> trigger.forEachRow()
+                        && trigger.timing() == timing
+                        && trigger.events().contains(event));
     }
 
     /** Returns the columns as the system views report them. */

@@ -174,7 +174,14 @@ public final class TableAlterations {
                         .toList())
                 .foreignKeys(table.foreignKeys().stream()
                         .map(key -> key.name().equals(before) ? key.withName(name) : key)
-                        .toList()).triggers(table.triggers().stream().map(trigger -> before.equals(trigger.constraintName()) ? trigger.withConstraintName(name) : trigger).toList(), table.disabledKeyIds())
+                        .toList())
+                .triggers(
+                        table.triggers().stream()
+                                .map(trigger -> before.equals(trigger.constraintName())
+                                        ? trigger.withConstraintName(name)
+                                        : trigger)
+                                .toList(),
+                        table.disabledKeyIds())
                 .build();
     }
 

@@ -39,9 +39,9 @@ public final class TableDef implements SchemaObject {
     private final List<CheckDef> checks;
     private final List<ForeignKeyDef> foreignKeys;
     private final List<TriggerDef> triggers;
-private final List<Long> disabledKeyIds;
-private final List<IndexEntries> deferrableKeys;
-private final List<Integer> droppedColumnNumbers;
+    private final List<Long> disabledKeyIds;
+    private final List<IndexEntries> deferrableKeys;
+    private final List<Integer> droppedColumnNumbers;
     private final List<JobDef> jobs;
     private final long completedJobId;
     /** The result of {@link #primaryKeyIndex()}, once computed. */
@@ -82,8 +82,8 @@ private final List<Integer> droppedColumnNumbers;
         this.options = Collections.unmodifiableSortedMap(new TreeMap<>(builder.options));
         this.checks = List.copyOf(builder.checks);
         this.foreignKeys = List.copyOf(builder.foreignKeys);
-this.triggers = List.copyOf(builder.triggers);
-this.disabledKeyIds = List.copyOf(builder.disabledKeyIds);
+        this.triggers = List.copyOf(builder.triggers);
+        this.disabledKeyIds = List.copyOf(builder.disabledKeyIds);
         this.droppedColumnNumbers = List.copyOf(builder.droppedColumnNumbers);
         this.schemas = builder.schemas != null
                 ? builder.schemas
@@ -95,7 +95,9 @@ this.disabledKeyIds = List.copyOf(builder.disabledKeyIds);
         indexes.forEach(index -> mappings.add(new IndexEntries(this, index)));
         jobs.forEach(job -> job.tasks().forEach(task -> mappings.add(new TaskEntries(this, job, task))));
         this.entries = List.copyOf(mappings);
-this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() && !index.index().isAlwaysUnique()).toList();
+        this.deferrableKeys = mappings.stream()
+                .filter(index -> index.index().unique() && !index.index().isAlwaysUnique())
+                .toList();
     }
 
     public static Builder builder(long id, ObjectName name) {
@@ -109,7 +111,9 @@ this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() &
                 .indexes(indexes)
                 .options(options)
                 .checks(checks)
-                .foreignKeys(foreignKeys).triggers(triggers, disabledKeyIds).droppedColumnNumbers(droppedColumnNumbers)
+                .foreignKeys(foreignKeys)
+                .triggers(triggers, disabledKeyIds)
+                .droppedColumnNumbers(droppedColumnNumbers)
                 .lastIndexBeforeKey(lastIndexBeforeKey)
                 .jobs(jobs, completedJobId)
                 .schemas(schemas);
@@ -311,7 +315,12 @@ this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() &
 
     /** Returns the {@link #primaryKeyIndex()}, the index of a deferrable primary key, or null. */
     public @Nullable IndexDef declaredPrimaryKey() {
-        return hasPrimaryKey() ? primaryKeyIndex() : indexes.stream().filter(index -> index.shape().primary()).findFirst().orElse(null);
+        return hasPrimaryKey()
+                ? primaryKeyIndex()
+                : indexes.stream()
+                        .filter(index -> index.shape().primary())
+                        .findFirst()
+                        .orElse(null);
     }
 
     public @Nullable ForeignKeyDef foreignKey(long keyId) {
@@ -410,7 +419,8 @@ this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() &
     /** Returns the unique indexes that a foreign key to these columns can reference, if they are active. */
     public List<IndexDef> uniqueIndexesOn(List<Integer> ordinals) {
         return indexes.stream()
-                .filter(index -> index.unique() && index.shape().predicate() == null
+                .filter(index -> index.unique()
+                        && index.shape().predicate() == null
                         && index.columns().size() == ordinals.size()
                         && index.columns().stream()
                                 .map(IndexColumn::ordinal)
@@ -477,7 +487,8 @@ this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() &
         return Stream.of(
                         indexes.stream().map(IndexDef::id),
                         checks.stream().map(CheckDef::id),
-                        jobs.stream().map(JobDef::id), triggers.stream().map(TriggerDef::id),
+                        jobs.stream().map(JobDef::id),
+                        triggers.stream().map(TriggerDef::id),
                         foreignKeys.stream().map(ForeignKeyDef::id))
                 .flatMap(ids -> ids)
                 .reduce(id, Math::max);
@@ -503,7 +514,8 @@ this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() &
                         .anyMatch(index ->
                                 index.isUniqueConstraint() && index.name().equals(constraint))
                 || checks.stream().anyMatch(check -> check.name().equals(constraint))
-                || foreignKeys.stream().anyMatch(key -> key.name().equals(constraint)) || triggers.stream().anyMatch(trigger -> constraint.equals(trigger.constraintName()));
+                || foreignKeys.stream().anyMatch(key -> key.name().equals(constraint))
+                || triggers.stream().anyMatch(trigger -> constraint.equals(trigger.constraintName()));
     }
 
     /** Returns one of the {@link #storedIndexes}, or null. */
@@ -525,7 +537,8 @@ this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() &
                 || (layout().schemaId() == other.layout().schemaId()
                         && name().equals(other.name())
                         && (columns.equals(other.columns) || declaredColumns().equals(other.declaredColumns()))
-                        && primaryKey().equals(other.primaryKey()) && triggers.equals(other.triggers)
+                        && primaryKey().equals(other.primaryKey())
+                        && triggers.equals(other.triggers)
                         && (checks() == other.checks() || conditions().equals(other.conditions())));
     }
 
@@ -628,7 +641,9 @@ this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() &
             @Stored(15) List<RowSchemas.OldSchema> oldSchemas,
             @Stored(16) List<JobDef> jobs,
             @Stored(17) long completedJobId,
-            @Stored(20) long lastIndexBeforeKey, @Stored(22) List<TriggerDef> triggers, @Stored(23) List<Long> disabledKeyIds)
+            @Stored(20) long lastIndexBeforeKey,
+            @Stored(22) List<TriggerDef> triggers,
+            @Stored(23) List<Long> disabledKeyIds)
             implements Supplier<TableDef> {
         StoredTable(TableDef table) {
             this(
@@ -649,7 +664,9 @@ this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() &
                     table.schemas.oldSchemas(),
                     table.jobs,
                     table.completedJobId,
-                    table.lastIndexBeforeKey, table.triggers, table.disabledKeyIds);
+                    table.lastIndexBeforeKey,
+                    table.triggers,
+                    table.disabledKeyIds);
             for (RowSchemas.Column column : table.schemas.columns()) {
                 Object value = column.missingValue();
                 if (value != null) {
@@ -676,7 +693,9 @@ this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() &
                     .indexes(indexes)
                     .options(options)
                     .checks(checks)
-                    .foreignKeys(foreignKeys).triggers(triggers, disabledKeyIds).droppedColumnNumbers(droppedColumnNumbers)
+                    .foreignKeys(foreignKeys)
+                    .triggers(triggers, disabledKeyIds)
+                    .droppedColumnNumbers(droppedColumnNumbers)
                     .lastIndexBeforeKey(lastIndexBeforeKey)
                     .jobs(jobs, completedJobId)
                     .schemas(new RowSchemas(schemaId, lastColumnId, current, oldSchemas))
@@ -697,8 +716,8 @@ this.deferrableKeys = mappings.stream().filter(index -> index.index().unique() &
         private List<CheckDef> checks = List.of();
         private List<ForeignKeyDef> foreignKeys = List.of();
         private List<TriggerDef> triggers = List.of();
-private List<Long> disabledKeyIds = List.of();
-private List<Integer> droppedColumnNumbers = List.of();
+        private List<Long> disabledKeyIds = List.of();
+        private List<Integer> droppedColumnNumbers = List.of();
         private List<JobDef> jobs = List.of();
         private long completedJobId;
         private @Nullable RowSchemas schemas;

@@ -72,10 +72,10 @@ public record TriggerDef(
     }
 
     public String level() {
-return forEachRow ? "ROW" : "STATEMENT";
-}
+        return forEachRow ? "ROW" : "STATEMENT";
+    }
 
-public boolean hasTransitionTables() {
+    public boolean hasTransitionTables() {
         return oldTable != null || newTable != null;
     }
 
@@ -99,7 +99,20 @@ public boolean hasTransitionTables() {
     private TriggerDef with(
             String newName, @Nullable StoredSql newCondition, @Nullable String newConstraintName, Mode newMode) {
         return new TriggerDef(
-                id, newName, timing, events, forEachRow, columns, newCondition, function, arguments, oldTable,
-                newTable, newConstraintName, deferral, referencedTableId, newMode);
+                id,
+                newName,
+                timing,
+                events,
+                forEachRow,
+                columns,
+                newCondition,
+                function,
+                arguments,
+                oldTable,
+                newTable,
+                newConstraintName,
+                deferral,
+                referencedTableId,
+                newMode);
     }
 }

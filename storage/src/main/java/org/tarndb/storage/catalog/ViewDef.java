@@ -26,7 +26,8 @@ public record ViewDef(
         @Stored(3) List<ColumnDef> columns,
         @Stored(4) StoredSql query,
         @Stored(5) SortedMap<String, String> options,
-        @Stored(value = 6, nullable = true) @Nullable Source source, @Stored(7) List<TriggerDef> triggers)
+        @Stored(value = 6, nullable = true) @Nullable Source source,
+        @Stored(7) List<TriggerDef> triggers)
         implements SchemaObject {
 
     public static final String CHECK_OPTION = "check_option";
@@ -54,7 +55,7 @@ public record ViewDef(
 
     public ViewDef {
         columns = List.copyOf(columns);
-triggers = List.copyOf(triggers);
+        triggers = List.copyOf(triggers);
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
     }
 
@@ -152,11 +153,11 @@ triggers = List.copyOf(triggers);
     }
 
     @Override
-public ViewDef withTriggers(List<TriggerDef> changed) {
-return new ViewDef(id, name, columns, query, options, source, changed);
-}
+    public ViewDef withTriggers(List<TriggerDef> changed) {
+        return new ViewDef(id, name, columns, query, options, source, changed);
+    }
 
-public ViewDef withOptions(Map<String, String> newOptions) {
+    public ViewDef withOptions(Map<String, String> newOptions) {
         return new ViewDef(id, name, columns, query, new TreeMap<>(newOptions), source, triggers);
     }
 

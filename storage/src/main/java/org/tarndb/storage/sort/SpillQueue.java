@@ -1,10 +1,10 @@
 package org.tarndb.storage.sort;
 
-import java.util.NoSuchElementException;
-import java.util.Iterator;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -51,11 +51,11 @@ public final class SpillQueue<T> implements Iterable<SpillQueue.Item<T>> {
     }
 
     /** Returns the estimated size of the items that have not spilled. */
-public long heapBytes() {
-return heapBytes;
-}
+    public long heapBytes() {
+        return heapBytes;
+    }
 
-/** Appends an item. The fields are not copied and must not be modified. */
+    /** Appends an item. The fields are not copied and must not be modified. */
     public void add(T tag, byte[] @Nullable ... fields) {
         Item<T> item = new Item<>(tag, fields);
         newest.add(item);
@@ -131,7 +131,8 @@ return heapBytes;
                     if (offset < unread.size()) {
                         byte[] bytes = unread.read(offset);
                         offset += SpillFile.HEADER_BYTES + bytes.length;
-                        items = readBlock(new ByteReader(bytes, "temporary file")).iterator();
+                        items = readBlock(new ByteReader(bytes, "temporary file"))
+                                .iterator();
                     } else {
                         unread = null;
                         items = newest.iterator();

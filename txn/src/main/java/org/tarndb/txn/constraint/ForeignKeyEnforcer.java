@@ -1,17 +1,14 @@
 package org.tarndb.txn.constraint;
 
-import org.tarndb.txn.trigger.StatementTriggers;
-import java.util.List;
-import org.tarndb.txn.trigger.StatementTriggers.Step;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
-import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -29,6 +26,8 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.trigger.StatementTriggers;
+import org.tarndb.txn.trigger.StatementTriggers.Step;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -51,7 +50,8 @@ public final class ForeignKeyEnforcer {
         void update(TableDef table, byte[] key, byte[] row, byte[] newRow);
 
         /** Returns the statement's triggers, or null if it has met none and {@code create} is false. */
-        @Nullable StatementTriggers triggers(boolean create);
+        @Nullable
+        StatementTriggers triggers(boolean create);
     }
 
     private final RunningStatement statement;
@@ -69,8 +69,8 @@ public final class ForeignKeyEnforcer {
 
     public ForeignKeyEnforcer(RunningStatement statement, ActionTarget target) {
         this.statement = statement;
-this.target = target;
-this.inReplicaRole = statement.transaction().evaluator().isReplica();
+        this.target = target;
+        this.inReplicaRole = statement.transaction().evaluator().isReplica();
         this.addedReferences = new PendingKeys(statement, false);
         this.removedKeys = new PendingKeys(statement, true);
         this.checks = new ReferenceChecks(statement);
@@ -99,12 +99,12 @@ this.inReplicaRole = statement.transaction().evaluator().isReplica();
     }
 
     public void beforeInsert(TableDef table, byte[] row) {
-listChecksIfDisabled(table);
+        listChecksIfDisabled(table);
         trackReferences(table, null, null, row);
     }
 
     public void beforeUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
-listChecksIfDisabled(table);
+        listChecksIfDisabled(table);
         trackKeyRemoval(table, key, oldRow, newRow);
         trackReferences(table, key, oldRow, newRow);
     }
@@ -191,7 +191,7 @@ listChecksIfDisabled(table);
                     && (notValid || !statement.transaction().constraintModes().isDeferred(foreignKey))) {
                 ForeignKeyMapping locked = lockTables(mapping);
                 if (locked != null && !addedReferences.defer(locked, key)) {
-scheduleCheck(table, locked, key, false);
+                    scheduleCheck(table, locked, key, false);
                 }
             }
         }
@@ -207,7 +207,9 @@ scheduleCheck(table, locked, key, false);
         for (ForeignKeyReference reference : references) {
             ForeignKeyMapping mapping = mapping(reference);
             byte[] key = mapping.keyOf(oldRow);
-            if (key == null || isDisabled(table, reference.key()) || (newRow != null && keepsKey(mapping, key, oldRow, newRow))) {
+            if (key == null
+                    || isDisabled(table, reference.key())
+                    || (newRow != null && keepsKey(mapping, key, oldRow, newRow))) {
                 continue;
             }
             mapping = lockTables(mapping);

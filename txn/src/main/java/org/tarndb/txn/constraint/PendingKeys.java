@@ -1,17 +1,16 @@
 package org.tarndb.txn.constraint;
 
-import org.tarndb.txn.statement.ConstraintModes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.RunningStatement;
 
 /** The referenced key values that a statement must check. Drops recent repetitions and spills. Not thread-safe. */
@@ -46,8 +45,8 @@ final class PendingKeys {
                             .array(),
                     SortedStore.NO_VALUE);
             statement.setDeferredKeys(mapping.referencing(), keys);
-}
-return modes.isDeferred(mapping.key());
+        }
+        return modes.isDeferred(mapping.key());
     }
 
     /** Moves the listed keys of a foreign key from the transaction to this queue. */

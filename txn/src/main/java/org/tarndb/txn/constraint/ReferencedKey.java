@@ -93,7 +93,9 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
     }
 
     private static TarnException deferrableError(TableDef table) {
-        return new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "a foreign key cannot reference a deferrable key of " + table.describe());
+        return new TarnException(
+                ErrorCode.OBJECT_NOT_IN_STATE,
+                "a foreign key cannot reference a deferrable key of " + table.describe());
     }
 
     private static List<Integer> ordinals(TableDef table, ForeignKeySpec spec) {

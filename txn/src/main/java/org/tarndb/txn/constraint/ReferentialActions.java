@@ -1,7 +1,5 @@
 package org.tarndb.txn.constraint;
 
-import org.tarndb.storage.catalog.TriggerDef;
-import org.tarndb.txn.trigger.StatementTriggers;
 import java.nio.ByteBuffer;
 import java.time.ZoneOffset;
 import java.util.Arrays;
@@ -18,6 +16,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
@@ -26,6 +25,7 @@ import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.trigger.StatementTriggers;
 
 /**
  * The RESTRICT, CASCADE, SET NULL and SET DEFAULT actions of one statement.
@@ -127,7 +127,11 @@ final class ReferentialActions {
         StatementTriggers.Operation triggers = table.triggers().isEmpty()
                 ? null
                 : Objects.requireNonNull(target.triggers(true))
-                        .begin(table, removal.deletesRows() ? TriggerDef.Event.DELETE : TriggerDef.Event.UPDATE, key.columns(), true);
+                        .begin(
+                                table,
+                                removal.deletesRows() ? TriggerDef.Event.DELETE : TriggerDef.Event.UPDATE,
+                                key.columns(),
+                                true);
         RowLookup rows = mapping.rowsReferencing(removal.key);
         if (rows != null) {
             changeRows(mapping, removal, rows, triggers);
@@ -137,7 +141,11 @@ final class ReferentialActions {
         }
     }
 
-    private void changeRows(ForeignKeyMapping mapping, KeyRemoval removal, RowLookup rows, StatementTriggers.@Nullable Operation triggers) {
+    private void changeRows(
+            ForeignKeyMapping mapping,
+            KeyRemoval removal,
+            RowLookup rows,
+            StatementTriggers.@Nullable Operation triggers) {
         TableDef table = mapping.referencing();
         LockMode mode = removal.deletesRows() ? LockMode.KEY_WRITE : LockMode.WRITE;
         // A row that has changed during the wait may now reference the key under a new primary key.
@@ -172,7 +180,12 @@ final class ReferentialActions {
                 .array();
     }
 
-    private void applyAction(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current, StatementTriggers.@Nullable Operation triggers) {
+    private void applyAction(
+            ForeignKeyMapping mapping,
+            KeyRemoval removal,
+            byte[] key,
+            byte[] current,
+            StatementTriggers.@Nullable Operation triggers) {
         @Nullable Object[] oldValues = triggers != null && triggers.hasBeforeRow() ? triggers.valuesOf(current) : null;
         @Nullable Object[] values = removal.deletesRows() ? null : newValues(mapping, removal, key, current, oldValues);
         if (triggers != null && oldValues != null) {
@@ -181,7 +194,9 @@ final class ReferentialActions {
                 return;
             }
         }
-        byte[] newRow = values == null || removal.deletesRows() ? null : encode(mapping, removal, key, values.clone(), oldValues != null);
+        byte[] newRow = values == null || removal.deletesRows()
+                ? null
+                : encode(mapping, removal, key, values.clone(), oldValues != null);
         if (newRow == null) {
             target.delete(mapping.referencing(), key, current);
         } else {
@@ -192,7 +207,12 @@ final class ReferentialActions {
         }
     }
 
-    private @Nullable Object[] newValues(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current, @Nullable Object @Nullable [] decoded) {
+    private @Nullable Object[] newValues(
+            ForeignKeyMapping mapping,
+            KeyRemoval removal,
+            byte[] key,
+            byte[] current,
+            @Nullable Object @Nullable [] decoded) {
         TableDef table = mapping.referencing();
         byte[] newKey = removal.newRow == null ? null : mapping.keyOf(removal.newRow);
         if (newKey != null && removal.action() == ReferentialAction.CASCADE) {
@@ -201,7 +221,8 @@ final class ReferentialActions {
         }
         List<Integer> columns = mapping.key().columns();
         @Nullable Object[] references = newReferences(mapping, removal);
-        @Nullable Object[] values = decoded != null ? decoded.clone() : table.layout().decodeInline(current);
+        @Nullable
+        Object[] values = decoded != null ? decoded.clone() : table.layout().decodeInline(current);
         // Generated columns may read any value.
         for (int i = 0; i < values.length; i++) {
             if (values[i] instanceof LargeValue && table.columns().stream().anyMatch(ColumnDef::isGenerated)) {
@@ -214,7 +235,8 @@ final class ReferentialActions {
         return values;
     }
 
-    private byte[] encode(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, @Nullable Object[] values, boolean fromTrigger) {
+    private byte[] encode(
+            ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, @Nullable Object[] values, boolean fromTrigger) {
         TableDef table = mapping.referencing();
         List<Integer> columns = mapping.key().columns();
         for (int ordinal : columns) {
@@ -222,10 +244,12 @@ final class ReferentialActions {
                 throw mapping.notNullError(table.columns().get(ordinal), key);
             }
         }
-        if (!fromTrigger && table.columns().stream().noneMatch(column -> column.isGenerated() || column.domain() != null)) {
+        if (!fromTrigger
+                && table.columns().stream().noneMatch(column -> column.isGenerated() || column.domain() != null)) {
             return table.layout().encode(values);
         }
-        List<Integer> assigned = removal.action() == ReferentialAction.CASCADE ? mapping.columnsOfOtherDomains() : columns;
+        List<Integer> assigned =
+                removal.action() == ReferentialAction.CASCADE ? mapping.columnsOfOtherDomains() : columns;
         return statement.transaction().evaluator().generate(statement.catalog(), table, assigned, values);
     }
 

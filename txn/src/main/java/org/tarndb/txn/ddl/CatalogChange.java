@@ -1,7 +1,5 @@
 package org.tarndb.txn.ddl;
 
-import org.tarndb.storage.catalog.TriggerDef;
-import org.tarndb.storage.catalog.ViewDef;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +17,9 @@ import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.codec.RecordCodec;
@@ -408,12 +408,18 @@ public sealed interface CatalogChange {
      * @param disabledKeyIds see {@link TableDef#disabledKeyIds}
      */
     @Stored(55)
-    record SetTriggers(@Stored(1) long relationId, @Stored(2) List<TriggerDef> triggers, @Stored(3) List<Long> disabledKeyIds) implements CatalogChange {
+    record SetTriggers(
+            @Stored(1) long relationId,
+            @Stored(2) List<TriggerDef> triggers,
+            @Stored(3) List<Long> disabledKeyIds) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withObject(catalog.object(relationId) instanceof ViewDef view
-                    ? view.withTriggers(triggers)
-                    : requireTable(catalog, relationId).toBuilder().triggers(triggers, disabledKeyIds).build());
+            return catalog.withObject(
+                    catalog.object(relationId) instanceof ViewDef view
+                            ? view.withTriggers(triggers)
+                            : requireTable(catalog, relationId).toBuilder()
+                                    .triggers(triggers, disabledKeyIds)
+                                    .build());
         }
     }
 

@@ -1,12 +1,12 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.storage.catalog.Deferral;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ForeignKeyState;
@@ -89,10 +89,12 @@ public final class ConstraintEditor {
     }
 
     /** Throws INVALID_TABLE_DEFINITION if a table has a primary key. */
-public static void requireNoPrimaryKey(TableDef table) {
+    public static void requireNoPrimaryKey(TableDef table) {
         IndexDef key = table.declaredPrimaryKey();
         if (key != null) {
-            throw new TarnException(ErrorCode.INVALID_TABLE_DEFINITION, "multiple primary keys for table \"" + table.name() + "\" are not allowed")
+            throw new TarnException(
+                            ErrorCode.INVALID_TABLE_DEFINITION,
+                            "multiple primary keys for table \"" + table.name() + "\" are not allowed")
                     .withDetail("The existing primary key is \"" + key.name() + "\".");
         }
     }
@@ -302,7 +304,7 @@ public static void requireNoPrimaryKey(TableDef table) {
     }
 
     /** Locks the name of a new constraint. Throws DUPLICATE_OBJECT. */
-public void reserveConstraintName(TableDef table, String name) {
+    public void reserveConstraintName(TableDef table, String name) {
         statement.lock(CatalogLocks.ofConstraint(new ObjectName(table.name().schema(), name)), LockMode.EXCLUSIVE);
         Predicate<Catalog> isFree = catalog -> catalog.findPart(table.id(), Namespace.CONSTRAINT, name) == null;
         if (!isFree.test(statement.catalog(isFree))) {

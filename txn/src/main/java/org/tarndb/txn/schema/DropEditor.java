@@ -107,14 +107,18 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
             schema.publications().removeTable(address.name(), requireNonNull(catalog.table(address.part())));
         } else {
             schema.requireNoPendingEvents(catalog.containerOf(address));
-statement.changeCatalog(CatalogChange.drop(catalog.containerOf(address)));
+            statement.changeCatalog(CatalogChange.drop(catalog.containerOf(address)));
         }
     }
 
     private void removePart(SchemaObject container, ObjectAddress address) {
         long part = address.part();
         if (address.kind() == ObjectKind.TRIGGER) {
-            schema.setTriggers(container, container.triggers().stream().filter(trigger -> trigger.id() != part).toList());
+            schema.setTriggers(
+                    container,
+                    container.triggers().stream()
+                            .filter(trigger -> trigger.id() != part)
+                            .toList());
             return;
         }
         if (!(container instanceof TableDef table)) {

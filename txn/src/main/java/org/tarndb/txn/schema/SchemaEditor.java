@@ -1,10 +1,7 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.storage.catalog.TriggerDef;
-import java.util.Comparator;
-import org.tarndb.txn.trigger.DeferredTriggers;
-import org.tarndb.storage.type.SqlType;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +26,12 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableOption;
+import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreStatus;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.storage.version.SequencePosition;
@@ -48,6 +47,7 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.trigger.DeferredTriggers;
 
 /**
  * The DDL operations of a running statement. Valid only during that statement. Not thread-safe.
@@ -338,7 +338,9 @@ public final class SchemaEditor {
     public void setTriggers(SchemaObject relation, List<TriggerDef> triggers, List<Long> disabledKeyIds) {
         statement.changeCatalog(new CatalogChange.SetTriggers(
                 relation.id(),
-                triggers.stream().sorted(Comparator.comparing(TriggerDef::name, SqlType.TEXT::compare)).toList(),
+                triggers.stream()
+                        .sorted(Comparator.comparing(TriggerDef::name, SqlType.TEXT::compare))
+                        .toList(),
                 disabledKeyIds));
     }
 
@@ -438,7 +440,7 @@ public final class SchemaEditor {
                 requireBlocking("TRUNCATE needs its locks at once.");
             }
             requireNoPendingEvents(table);
-statement.requireUnaltered(table);
+            statement.requireUnaltered(table);
             for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
                 if (tables.stream()
                         .noneMatch(listed -> listed.id() == reference.table().id())) {

@@ -1,6 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.storage.catalog.IndexDef;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,6 +16,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.JobDef;
@@ -224,7 +224,7 @@ final class TableEditor {
             TableChange.Rewrite change,
             TableAlteration.@Nullable ChangeType changed) {
         TableRewriter.requireNoBuild(table);
-schema.requireNoPendingEvents(table);
+        schema.requireNoPendingEvents(table);
         TableAlteration.Using using = changed == null ? null : changed.using();
         DdlRecorder recorder = statement.recorder();
         JobDef.Environment environment = JobPlanner.environment(

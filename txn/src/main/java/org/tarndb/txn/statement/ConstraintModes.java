@@ -1,13 +1,13 @@
 package org.tarndb.txn.statement;
 
-import org.tarndb.storage.catalog.ForeignKeyState;
-import org.tarndb.storage.catalog.Deferral;
 import java.lang.ref.SoftReference;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.txn.commit.Changes;
 
 /** A transaction's SET CONSTRAINTS state (ISO/IEC 9075-2, subclause 19.4). Immutable. */
@@ -30,7 +30,11 @@ public final class ConstraintModes {
 
     private final boolean listsChecks;
 
-    private ConstraintModes(@Nullable Boolean all, Map<Long, Boolean> byKey, Map<Long, SoftReference<Changes>> checked, boolean listsChecks) {
+    private ConstraintModes(
+            @Nullable Boolean all,
+            Map<Long, Boolean> byKey,
+            Map<Long, SoftReference<Changes>> checked,
+            boolean listsChecks) {
         this.listsChecks = listsChecks;
         this.all = all;
         this.byKey = Map.copyOf(byKey);
@@ -41,7 +45,7 @@ public final class ConstraintModes {
     public ConstraintModes withAll(boolean deferred, Changes changes) {
         return new ConstraintModes(
                 deferred, Map.of(), deferred ? checked : Map.of(ALL_KEYS, new SoftReference<>(changes)), listsChecks);
-}
+    }
 
     /** Returns the modes after SET CONSTRAINTS for specific keys, which checks the changes unless it defers. */
     public ConstraintModes with(Collection<Deferral.Constraint> keys, boolean deferred, Changes changes) {
@@ -78,7 +82,7 @@ public final class ConstraintModes {
 
     /** Returns whether the key is checked at commit rather than at the end of each statement. */
     public boolean isDeferred(Deferral.Constraint key) {
- if (!key.deferral().isDeferrable()) {
+        if (!key.deferral().isDeferrable()) {
             return false;
         }
         Boolean override = byKey.isEmpty() ? all : byKey.getOrDefault(key.id(), all);

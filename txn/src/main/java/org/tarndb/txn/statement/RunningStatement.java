@@ -307,7 +307,9 @@ public final class RunningStatement {
     public boolean tryLockKey(TableDef table, LockKey key, LockMode mode) {
         LockEscalation escalation = transaction.escalation();
         LockMode tableMode = LockEscalation.tableMode(mode);
-        return escalation.covers(table, tableMode) || escalation.escalate(this, table, tableMode) || lock(key, mode, LockWait.SKIP_LOCKED);
+        return escalation.covers(table, tableMode)
+                || escalation.escalate(this, table, tableMode)
+                || lock(key, mode, LockWait.SKIP_LOCKED);
     }
 
     /** Locks a row for an insert. If only locking queries block that, first runs a check for a duplicate. */
@@ -705,7 +707,8 @@ public final class RunningStatement {
 
     /** Replaces {@link Changes#deferredKeys} after a change that concerns a table. */
     public void setDeferredKeys(TableDef table, StoreEditor keys) {
-        transaction.setChanges(changes().withDeferredKeys(spillIfLarge(table, keys).build()));
+        transaction.setChanges(
+                changes().withDeferredKeys(spillIfLarge(table, keys).build()));
     }
 
     /** Spills an auxiliary store about a table's rows if it is large, and returns the editor to continue with. */

@@ -27,8 +27,8 @@ public final class StatementFrame extends TransactionState.Mark {
     /** The number of times that the statement has acquired a lock that excludes writers. */
     int exclusions;
 
-/** The heap size of the statement's trigger events and transition tables. */
-long eventBytes;
+    /** The heap size of the statement's trigger events and transition tables. */
+    long eventBytes;
 
     @Nullable
     SoftReference<KeyMoves.Node> keyMovesStart;

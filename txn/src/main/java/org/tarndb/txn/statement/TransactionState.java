@@ -92,10 +92,10 @@ public final class TransactionState extends ActiveTransaction {
 
     private long keyMoveBytes;
     private long sideEffects;
-private long lastEventNumber;
+    private long lastEventNumber;
 
-/** The sum of the running statements' {@link StatementFrame#eventBytes}. */
-private long eventBytes;
+    /** The sum of the running statements' {@link StatementFrame#eventBytes}. */
+    private long eventBytes;
     /** The key moves since the read snapshot. */
     private KeyMoves.@Nullable Reader snapshotMoves;
 
@@ -585,7 +585,7 @@ private long eventBytes;
     /** Pops the innermost frame and deletes its temporary files. */
     public void endStatement(StatementFrame ended) {
         frame = ended.outer;
-eventBytes -= ended.eventBytes;
+        eventBytes -= ended.eventBytes;
         if (ended.files != null) {
             ended.files.deleteAll();
         }

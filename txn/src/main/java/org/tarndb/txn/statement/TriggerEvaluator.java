@@ -33,5 +33,6 @@ public interface TriggerEvaluator {
     boolean test(Catalog catalog, SchemaObject relation, TriggerDef trigger, IntFunction<@Nullable Object> values);
 
     /** Runs a trigger function, and returns its row or null. */
-    @Nullable Object @Nullable [] call(Catalog catalog, Call call);
+    @Nullable
+    Object @Nullable [] call(Catalog catalog, Call call);
 }

@@ -1,20 +1,20 @@
 package org.tarndb.txn.trigger;
 
-import org.tarndb.storage.codec.ByteWriter;
-import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.codec.ByteReader;
 import java.nio.ByteBuffer;
-import org.tarndb.storage.store.StoreEditor;
-import org.tarndb.storage.tree.Cursor;
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TriggerEvaluator;
@@ -88,9 +88,14 @@ public record DeferredTriggers(RunningStatement statement) {
             long userId = value.getVarint();
             @Nullable Object[] oldRow = row(table, value);
             @Nullable Object[] newRow = row(table, value);
-            statement.transaction().evaluator().triggers().call(
-                    statement.catalog(),
-                    new TriggerEvaluator.Call(table, trigger, event, oldRow, newRow, List.of(), List.of(), userId, false));
+            statement
+                    .transaction()
+                    .evaluator()
+                    .triggers()
+                    .call(
+                            statement.catalog(),
+                            new TriggerEvaluator.Call(
+                                    table, trigger, event, oldRow, newRow, List.of(), List.of(), userId, false));
         }
         return true;
     }

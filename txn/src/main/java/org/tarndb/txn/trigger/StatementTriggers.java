@@ -1,18 +1,16 @@
 package org.tarndb.txn.trigger;
 
-import java.util.Iterator;
-import org.tarndb.storage.codec.KeyCodec;
-import java.util.Arrays;
-import java.util.Objects;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -22,6 +20,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.catalog.TriggerDef.Timing;
+import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TriggerEvaluator;
@@ -153,7 +152,11 @@ public final class StatementTriggers {
             this.relation = relation;
             this.event = event;
             this.userId = isAction
-                    ? statement.catalog().access().acl(ObjectAddress.of(relation)).owner()
+                    ? statement
+                            .catalog()
+                            .access()
+                            .acl(ObjectAddress.of(relation))
+                            .owner()
                     : null;
             boolean replica = statement.transaction().evaluator().isReplica();
             for (TriggerDef trigger : relation.triggers()) {
@@ -324,7 +327,8 @@ public final class StatementTriggers {
 
                     @Override
                     public List<@Nullable Object> next() {
-return Arrays.asList(Objects.requireNonNull(valuesOf(items.next().get(field))));
+                        return Arrays.asList(
+                                Objects.requireNonNull(valuesOf(items.next().get(field))));
                     }
                 };
             };

@@ -75,14 +75,16 @@ public sealed interface AlterTableAction extends Node {
     record RenameConstraint(Identifier constraint, Identifier newName, Position position) implements AlterTableAction {}
 
     /** {@code ALTER CONSTRAINT name ...}. Without {@code deferrability}, it changes nothing. */
-    record AlterConstraint(Identifier name, TableConstraint.@Nullable Deferrability deferrability, Position position) implements AlterTableAction {}
+    record AlterConstraint(Identifier name, TableConstraint.@Nullable Deferrability deferrability, Position position)
+            implements AlterTableAction {}
 
     /**
      * {@code {ENABLE [REPLICA | ALWAYS] | DISABLE} TRIGGER {name | ALL | USER}}.
      *
      * @param name null for ALL or USER
      */
-    record SetTriggerMode(Mode mode, @Nullable Identifier name, boolean all, Position position) implements AlterTableAction {
+    record SetTriggerMode(Mode mode, @Nullable Identifier name, boolean all, Position position)
+            implements AlterTableAction {
         public enum Mode {
             ORIGIN,
             REPLICA,

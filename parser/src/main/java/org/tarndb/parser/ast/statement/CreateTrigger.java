@@ -1,11 +1,12 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.tarndb.parser.ast.Position;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
+
 /**
  * {@code CREATE [OR REPLACE] [CONSTRAINT] TRIGGER}.
  *

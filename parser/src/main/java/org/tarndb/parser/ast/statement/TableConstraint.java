@@ -16,7 +16,8 @@ public sealed interface TableConstraint extends Node {
     Identifier name();
 
     /** {@code PRIMARY KEY (columns)}. */
-    record PrimaryKey(@Nullable Identifier name, List<Identifier> columns, Deferrability deferrability, Position position)
+    record PrimaryKey(
+            @Nullable Identifier name, List<Identifier> columns, Deferrability deferrability, Position position)
             implements TableConstraint {
         public PrimaryKey {
             columns = List.copyOf(columns);
@@ -24,7 +25,12 @@ public sealed interface TableConstraint extends Node {
     }
 
     /** {@code UNIQUE [NULLS [NOT] DISTINCT] (columns)}. Nulls are distinct by default. */
-    record Unique(@Nullable Identifier name, List<Identifier> columns, boolean nullsDistinct, Deferrability deferrability, Position position)
+    record Unique(
+            @Nullable Identifier name,
+            List<Identifier> columns,
+            boolean nullsDistinct,
+            Deferrability deferrability,
+            Position position)
             implements TableConstraint {
         public Unique {
             columns = List.copyOf(columns);

@@ -60,7 +60,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef.CheckOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.lock.LockMode;
 
 /** The planner that turns one INSERT, UPDATE, DELETE or MERGE into a {@link TableModify}. */
 public final class DmlPlanner {
@@ -212,7 +211,7 @@ public final class DmlPlanner {
                 planner.context().withFixedLiterals(() -> inference.infer(clause, scope.from())),
                 action,
                 action.kind() == Action.Kind.NOTHING ? null : action.updateMode(table));
-}
+    }
 
     private TableModify update(Update node) {
         return modify(

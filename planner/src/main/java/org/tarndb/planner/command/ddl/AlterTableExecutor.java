@@ -1,7 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.txn.ddl.IndexSpec;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayDeque;
@@ -42,6 +40,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ColumnDef.Generation;
 import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -55,6 +54,7 @@ import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.lock.LockMode;
 
@@ -88,12 +88,15 @@ final class AlterTableExecutor {
         LockMode mode = node.online() == null
                         && node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
                 ? LockMode.SHARE_UPDATE_EXCLUSIVE
-                : node.actions().stream().allMatch(AlterTableAction.SetTriggerMode.class::isInstance) ? LockMode.SHARE_ROW_EXCLUSIVE : LockMode.ACCESS_EXCLUSIVE;
+                : node.actions().stream().allMatch(AlterTableAction.SetTriggerMode.class::isInstance)
+                        ? LockMode.SHARE_ROW_EXCLUSIVE
+                        : LockMode.ACCESS_EXCLUSIVE;
         SchemaObject target = ddl.lock(node.table(), ddl.actualType(node.table(), node.type()), node.ifExists(), mode);
         if (target == null) {
             return;
         }
-        if (!(node.actions().get(0) instanceof AlterTableAction.RenameColumn || node.actions().get(0) instanceof AlterTableAction.RenameConstraint)) {
+        if (!(node.actions().get(0) instanceof AlterTableAction.RenameColumn
+                || node.actions().get(0) instanceof AlterTableAction.RenameConstraint)) {
             ddl.schema().requireNoPendingEvents(target);
         }
         rejectChainedConversions(node);
@@ -250,9 +253,13 @@ final class AlterTableExecutor {
     }
 
     private void alterConstraint(AlterTableAction.AlterConstraint alter) {
-        ForeignKeyDef key = table.foreignKey(ObjectCommands.requireConstraint(ddl, table, alter.name()).part());
+        ForeignKeyDef key = table.foreignKey(
+                ObjectCommands.requireConstraint(ddl, table, alter.name()).part());
         if (key == null) {
-            throw errorAt(alter.name(), ErrorCode.WRONG_OBJECT_TYPE, "constraint \"" + alter.name() + "\" of " + table.describe() + " is not a foreign key constraint");
+            throw errorAt(
+                    alter.name(),
+                    ErrorCode.WRONG_OBJECT_TYPE,
+                    "constraint \"" + alter.name() + "\" of " + table.describe() + " is not a foreign key constraint");
         }
         if (alter.deferrability() != null) {
             if (!ddl.schema().explains()) {
@@ -573,10 +580,14 @@ final class AlterTableExecutor {
         ConstraintSpecs specs = new ConstraintSpecs(ddl.current(table), ddl.catalog());
         // The primary key comes first, because it rewrites the rows that the other constraints are checked against.
         for (TableConstraint constraint : constraints) {
-            if (constraint instanceof TableConstraint.PrimaryKey key && key.deferrability() != TableConstraint.Deferrability.NOT_DEFERRABLE) {
+            if (constraint instanceof TableConstraint.PrimaryKey key
+                    && key.deferrability() != TableConstraint.Deferrability.NOT_DEFERRABLE) {
                 IndexSpec index = specs.deferrableKey(key, key.name());
                 ddl.schema().constraints().addUnique(ddl.current(table), index);
-                index.shape().ordinals().forEach(ordinal -> change(ddl.current(table).columns().get(ordinal).withNullable(false)));
+                index.shape()
+                        .ordinals()
+                        .forEach(ordinal ->
+                                change(ddl.current(table).columns().get(ordinal).withNullable(false)));
             } else if (constraint instanceof TableConstraint.PrimaryKey key) {
                 alter(new TableAlteration.ChangePrimaryKey(
                         specs.ordinals(key.columns(), "primary key"), specs.primaryKeyName(key.name())));

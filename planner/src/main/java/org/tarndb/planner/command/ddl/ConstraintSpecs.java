@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.Deferral;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
@@ -26,6 +25,7 @@ import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ReferentialAction;
@@ -71,11 +71,19 @@ final class ConstraintSpecs {
     /** Returns the index of a deferrable primary key. */
     IndexSpec deferrableKey(TableConstraint.PrimaryKey node, @Nullable Identifier name) {
         IndexShape shape = shape(ordinals(node.columns(), "primary key"));
-        return new IndexSpec(primaryKeyName(name), shape.withDeferral(deferral(node.deferrability()), true), true, Collections.emptySortedMap());
+        return new IndexSpec(
+                primaryKeyName(name),
+                shape.withDeferral(deferral(node.deferrability()), true),
+                true,
+                Collections.emptySortedMap());
     }
 
     private static IndexShape shape(List<Integer> ordinals) {
-        return new IndexShape(ordinals.stream().map(ordinal -> new IndexColumn(ordinal, false, false)).toList(), true);
+        return new IndexShape(
+                ordinals.stream()
+                        .map(ordinal -> new IndexColumn(ordinal, false, false))
+                        .toList(),
+                true);
     }
 
     static Deferral deferral(Deferrability node) {

@@ -77,7 +77,8 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
         columns.forEach(column -> ddl.lockType(column, name));
         ViewDef.Source source = WriteTarget.sourceOf((Query) new SqlParser().parse(sql), planner(ddl));
         LongFunction<ViewDef> definition = id -> ViewHandler.withOptions(
-                new ViewDef(id, name, columns, stored, Collections.emptySortedMap(), source, List.of()), node.options());
+                new ViewDef(id, name, columns, stored, Collections.emptySortedMap(), source, List.of()),
+                node.options());
         if (ddl.reserve(name, node.orReplace())) {
             ddl.own(ddl.schema().createObject(definition));
             return;

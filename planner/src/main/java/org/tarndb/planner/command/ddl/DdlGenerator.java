@@ -138,7 +138,9 @@ public final class DdlGenerator {
         IndexShape shape = index.shape();
         String build = index.isActive() ? "" : " ONLINE NOWAIT" + options(" WITH ", index.options());
         if (index.isUniqueConstraint()) {
-            return addConstraint(table, index.name()) + (shape.primary() ? "PRIMARY KEY" : "UNIQUE") + nullTreatment(shape) + " " + indexColumns(table, shape) + index.deferral().sql() + build;
+            return addConstraint(table, index.name()) + (shape.primary() ? "PRIMARY KEY" : "UNIQUE")
+                    + nullTreatment(shape) + " " + indexColumns(table, shape)
+                    + index.deferral().sql() + build;
         }
         return "CREATE " + (index.unique() ? "UNIQUE " : "") + "INDEX " + quote(index.name()) + " ON " + name(table)
                 + " " + shape(table, shape) + build;
@@ -207,7 +209,7 @@ public final class DdlGenerator {
                         + (catalog.table(address.id()) == null ? " ON DOMAIN " : " ON ")
                         + name(catalog.containerOf(address));
             case TRIGGER -> quote(name) + " ON " + name(catalog.containerOf(address));
-default -> sibling(catalog.containerOf(address), name);
+            default -> sibling(catalog.containerOf(address), name);
         };
     }
 

@@ -55,7 +55,7 @@ public final class DdlScript {
     private final SortedMap<Long, String> activeKeys = new TreeMap<>();
     private final SortedMap<Long, String> buildingKeys = new TreeMap<>();
     private final List<String> triggers = new ArrayList<>();
-private final List<String> statements = new ArrayList<>();
+    private final List<String> statements = new ArrayList<>();
 
     private DdlScript(Catalog catalog, Stream<SchemaObject> objects, @Nullable Sequences sequences) {
         this.catalog = catalog;
@@ -63,7 +63,7 @@ private final List<String> statements = new ArrayList<>();
         this.sequences = sequences;
         this.objects = new LinkedHashSet<>(sorted(objects));
         this.objects.forEach(object -> ObjectHandler.of(object).dump(object, this));
-this.objects.forEach(object -> TriggerCommands.dump(object, this));
+        this.objects.forEach(object -> TriggerCommands.dump(object, this));
     }
 
     /** Sorts by kind and name, so that the script does not depend on the order of creation. */
@@ -191,19 +191,19 @@ this.objects.forEach(object -> TriggerCommands.dump(object, this));
     }
 
     /** Adds a statement about a trigger, which must not fire while the dump is loaded. */
-void addTrigger(ObjectAddress trigger, String statement) {
-separate.add(trigger);
-triggers.add(statement);
-}
+    void addTrigger(ObjectAddress trigger, String statement) {
+        separate.add(trigger);
+        triggers.add(statement);
+    }
 
-private void addContent(Section... included) {
+    private void addContent(Section... included) {
         Set<SchemaObject> visited = new HashSet<>();
         objects.stream()
                 .filter(object -> creates.containsKey(object.id()))
                 .forEach(object -> addCreate(object, visited));
         Stream.of(included).forEach(this::addSection);
         statements.addAll(activeKeys.values());
-statements.addAll(triggers);
+        statements.addAll(triggers);
         statements.addAll(buildingKeys.values());
     }
 

@@ -223,7 +223,9 @@ public final class ObjectCommands {
         if (node.type() == ObjectType.COLUMN) {
             return ObjectAddress.column(relation, NameResolver.requireColumn(relation, member));
         }
-        return node.type() == ObjectType.TRIGGER ? TriggerCommands.address(relation, TriggerCommands.require(relation, member)) : requireConstraint(ddl, relation, member);
+        return node.type() == ObjectType.TRIGGER
+                ? TriggerCommands.address(relation, TriggerCommands.require(relation, member))
+                : requireConstraint(ddl, relation, member);
     }
 
     private static SchemaObject lockToComment(DdlContext ddl, Comment node, ObjectType type) {

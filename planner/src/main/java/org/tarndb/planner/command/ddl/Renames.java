@@ -1,10 +1,10 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.parser.ast.Identifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.storage.catalog.ColumnDef;

@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.planner.constraint.TriggerConditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -16,6 +15,7 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
+import org.tarndb.planner.constraint.TriggerConditions;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -36,9 +36,9 @@ import org.tarndb.txn.schema.SchemaEditor;
  */
 final class StoredExpressions {
     /** The value that stands for the column of a trigger's condition. */
-private static final int TRIGGER_CONDITION = -2;
+    private static final int TRIGGER_CONDITION = -2;
 
-private StoredExpressions() {}
+    private StoredExpressions() {}
 
     /** Replaces one column of a locked table and rewrites all of the table's expressions, preserving their meaning. */
     static void rewrite(SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, SqlRewriter rewriter) {
@@ -74,8 +74,8 @@ private StoredExpressions() {}
         TableDef current = ddl.current(table);
         rewrite(ddl.schema(), current, 0, current.columns().get(0), (expression, column) -> {
             if (column == TRIGGER_CONDITION) {
-TriggerConditions.bind(expression, table, context);
-} else if (column < 0) {
+                TriggerConditions.bind(expression, table, context);
+            } else if (column < 0) {
                 binder.bind(expression);
             } else {
                 binder.bindAssigned(expression, table.columns().get(column));
@@ -103,7 +103,7 @@ TriggerConditions.bind(expression, table, context);
                                 i, column.withDefault(column.expression().rewrite(old -> sql))));
             }
         }
-TriggerCommands.rewrite(schema, current, sql -> rewriters.rewrite(sql, TRIGGER_CONDITION));
+        TriggerCommands.rewrite(schema, current, sql -> rewriters.rewrite(sql, TRIGGER_CONDITION));
     }
 
     /**

@@ -1,8 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.TriggerDef;
-import org.tarndb.txn.trigger.StatementTriggers;
-import org.tarndb.txn.ddl.IndexSpec;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -38,13 +35,16 @@ import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableOption;
+import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.trigger.StatementTriggers;
 
 /** CREATE TABLE and TRUNCATE. */
 public final class TableCommands {
@@ -101,7 +101,9 @@ public final class TableCommands {
                 .createTable(new TableSpec(
                         name,
                         columns,
-                        rowKey, rowKeyName, indexes,
+                        rowKey,
+                        rowKeyName,
+                        indexes,
                         ofType(TableConstraint.Check.class, constraints).stream()
                                 .map(check -> specs.check(check, ddl))
                                 .toList(),
@@ -144,7 +146,9 @@ public final class TableCommands {
             List<TableConstraint> constraints, TableConstraint.@Nullable PrimaryKey key) {
         List<TableConstraint.Unique> keys = new ArrayList<>(ofType(TableConstraint.Unique.class, constraints));
         if (key != null) {
-            keys.add(0, new TableConstraint.Unique(key.name(), key.columns(), true, key.deferrability(), key.position()));
+            keys.add(
+                    0,
+                    new TableConstraint.Unique(key.name(), key.columns(), true, key.deferrability(), key.position()));
         }
         Map<List<?>, TableConstraint.Unique> distinct = new LinkedHashMap<>();
         for (TableConstraint.Unique unique : keys) {
@@ -264,7 +268,9 @@ public final class TableCommands {
                 }
             }
         }
-        List<TableDef> withTriggers = tables.stream().filter(table -> !table.triggers().isEmpty() && !ddl.schema().explains()).toList();
+        List<TableDef> withTriggers = tables.stream()
+                .filter(table -> !table.triggers().isEmpty() && !ddl.schema().explains())
+                .toList();
         if (!withTriggers.isEmpty()) {
             tables.forEach(ddl.schema()::lock);
             tables.forEach(ddl.schema()::requireNoPendingEvents);

@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.txn.schema.ConstraintEditor;
 import static java.util.Objects.requireNonNull;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
@@ -27,6 +26,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.schema.ConstraintEditor;
 
 /** The source of a LIKE clause in CREATE TABLE. */
 record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
@@ -128,7 +128,9 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
                                 : used)
                         .toList());
         ConstraintNames names = new ConstraintNames(copy.name(), ddl.catalog());
-        String name = shape.primary() ? names.generate(List.of(), "pkey") : names.generate(
+        String name = shape.primary()
+                ? names.generate(List.of(), "pkey")
+                : names.generate(
                         ConstraintNames.distinct(
                                 PgRelation.of(table, index).columns().stream().map(ColumnDef::name)),
                         index.constraint() ? "key" : "idx");

@@ -1,51 +1,50 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.planner.analyzer.Routines;
-import org.tarndb.storage.catalog.RoutineDef;
-import org.tarndb.storage.catalog.Privilege;
-import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.storage.catalog.ViewDef;
-import org.tarndb.planner.catalog.PgTrigger;
-import org.tarndb.parser.ast.expression.WholeRow;
-import org.tarndb.parser.ast.statement.RenameTrigger;
-import org.tarndb.txn.lock.LockMode;
-import org.tarndb.planner.constraint.TriggerConditions;
-import org.tarndb.parser.ast.statement.ObjectType;
-import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.storage.catalog.ForeignKeyReference;
-import java.util.List;
-import org.tarndb.storage.catalog.SchemaObject;
-import java.util.function.UnaryOperator;
-import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.expression.ColumnReference;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.Identifiers;
-import java.util.ArrayList;
-import org.tarndb.storage.error.ErrorCode;
-import java.util.stream.Stream;
-import org.tarndb.parser.ast.statement.CreateTrigger;
-import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.storage.catalog.TriggerDef;
-import org.tarndb.parser.ast.statement.AlterTableAction;
-import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.StoredSql;
-import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.parser.ast.statement.DropTrigger;
-import org.tarndb.storage.catalog.ObjectKind;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.storage.catalog.ObjectAddress;
-import java.util.Objects;
-import org.tarndb.txn.schema.SchemaEditor;
-import org.tarndb.planner.expr.Exprs;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.ArrayList;
 import java.util.BitSet;
-import org.tarndb.parser.ast.expression.Literal;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.ast.statement.AlterTableAction;
+import org.tarndb.parser.ast.statement.CreateTrigger;
+import org.tarndb.parser.ast.statement.DropTrigger;
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.RenameTrigger;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.Routines;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.catalog.PgTrigger;
+import org.tarndb.planner.constraint.TriggerConditions;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.catalog.TriggerDef.Timing;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.schema.SchemaEditor;
 
 /** The statements that create, alter and drop triggers. */
 public final class TriggerCommands {
@@ -60,12 +59,15 @@ public final class TriggerCommands {
         this.node = node;
         this.relation = lock(ddl, node.table(), LockMode.SHARE_ROW_EXCLUSIVE);
         this.timing = Timing.valueOf(node.timing().name());
-        this.events = node.events().stream().map(event -> Event.valueOf(event.name())).toList();
+        this.events =
+                node.events().stream().map(event -> Event.valueOf(event.name())).toList();
     }
 
     /** Excludes the writers of a table or view. A statement locks a view only as it locks the tables that it reads. */
     private static SchemaObject lock(DdlContext ddl, QualifiedName name, LockMode tableMode) {
-        SchemaObject found = ddl.names().find(name) instanceof ViewDef view ? view : ddl.names().requireTable(name);
+        SchemaObject found = ddl.names().find(name) instanceof ViewDef view
+                ? view
+                : ddl.names().requireTable(name);
         ddl.schema().lock(found, found instanceof ViewDef ? LockMode.ACCESS_EXCLUSIVE : tableMode);
         return ddl.current(found);
     }
@@ -95,22 +97,27 @@ public final class TriggerCommands {
         if (referenced != null) {
             ddl.lockUsed(referenced, relation.name());
         }
-        put(ddl, relation, new TriggerDef(
-                old == null ? ddl.schema().nextId() : old.id(),
-                name,
-                timing,
-                events,
-                node.forEachRow(),
-                node.columns().stream().map(column -> relation.columnNumber(NameResolver.requireColumn(relation, column))).toList(),
-                condition,
-                function,
-                node.arguments(),
-                transitionTable(true),
-                transitionTable(false),
-                node.constraint() ? name : null,
-                ConstraintSpecs.deferral(node.deferrability()),
-                referenced == null ? 0 : referenced.id(),
-                TriggerDef.Mode.ORIGIN));
+        put(
+                ddl,
+                relation,
+                new TriggerDef(
+                        old == null ? ddl.schema().nextId() : old.id(),
+                        name,
+                        timing,
+                        events,
+                        node.forEachRow(),
+                        node.columns().stream()
+                                .map(column -> relation.columnNumber(NameResolver.requireColumn(relation, column)))
+                                .toList(),
+                        condition,
+                        function,
+                        node.arguments(),
+                        transitionTable(true),
+                        transitionTable(false),
+                        node.constraint() ? name : null,
+                        ConstraintSpecs.deferral(node.deferrability()),
+                        referenced == null ? 0 : referenced.id(),
+                        TriggerDef.Mode.ORIGIN));
     }
 
     private void reject(boolean invalid, ErrorCode code, String message) {
@@ -123,14 +130,25 @@ public final class TriggerCommands {
         boolean instead = timing == Timing.INSTEAD_OF;
         boolean truncate = events.contains(Event.TRUNCATE);
         if (relation instanceof ViewDef) {
-            reject(node.forEachRow() && !instead, ErrorCode.WRONG_OBJECT_TYPE, "a view cannot have row-level BEFORE or AFTER triggers");
+            reject(
+                    node.forEachRow() && !instead,
+                    ErrorCode.WRONG_OBJECT_TYPE,
+                    "a view cannot have row-level BEFORE or AFTER triggers");
             reject(truncate, ErrorCode.WRONG_OBJECT_TYPE, "a view cannot have TRUNCATE triggers");
         } else {
             reject(instead, ErrorCode.WRONG_OBJECT_TYPE, "a table cannot have INSTEAD OF triggers");
         }
-        reject(truncate && node.forEachRow(), ErrorCode.FEATURE_NOT_SUPPORTED, "a TRUNCATE trigger cannot be FOR EACH ROW");
-        reject(instead && (!node.forEachRow() || node.condition() != null || !node.columns().isEmpty()),
-                ErrorCode.FEATURE_NOT_SUPPORTED, "an INSTEAD OF trigger must be FOR EACH ROW, without WHEN or a column list");
+        reject(
+                truncate && node.forEachRow(),
+                ErrorCode.FEATURE_NOT_SUPPORTED,
+                "a TRUNCATE trigger cannot be FOR EACH ROW");
+        reject(
+                instead
+                        && (!node.forEachRow()
+                                || node.condition() != null
+                                || !node.columns().isEmpty()),
+                ErrorCode.FEATURE_NOT_SUPPORTED,
+                "an INSTEAD OF trigger must be FOR EACH ROW, without WHEN or a column list");
     }
 
     private void checkTransitionTables() {
@@ -138,20 +156,34 @@ public final class TriggerCommands {
             return;
         }
         ErrorCode invalid = ErrorCode.INVALID_OBJECT_DEFINITION;
-        reject(relation instanceof ViewDef, ErrorCode.WRONG_OBJECT_TYPE, "a trigger on a view cannot have transition tables");
+        reject(
+                relation instanceof ViewDef,
+                ErrorCode.WRONG_OBJECT_TYPE,
+                "a trigger on a view cannot have transition tables");
         reject(timing != Timing.AFTER, invalid, "only an AFTER trigger can have transition tables");
-        reject(events.size() > 1 || events.contains(Event.TRUNCATE) || !node.columns().isEmpty(),
-                ErrorCode.FEATURE_NOT_SUPPORTED, "a trigger with transition tables must be for one of INSERT, DELETE and UPDATE, without a column list");
+        reject(
+                events.size() > 1
+                        || events.contains(Event.TRUNCATE)
+                        || !node.columns().isEmpty(),
+                ErrorCode.FEATURE_NOT_SUPPORTED,
+                "a trigger with transition tables must be for one of INSERT, DELETE and UPDATE, without a column list");
         String oldTable = transitionTable(true);
         String newTable = transitionTable(false);
         reject(oldTable != null && events.contains(Event.INSERT), invalid, "an INSERT trigger has no OLD TABLE");
         reject(newTable != null && events.contains(Event.DELETE), invalid, "a DELETE trigger has no NEW TABLE");
-        reject(node.transitionTables().size() > (oldTable == null || newTable == null ? 1 : 2), invalid, "OLD TABLE or NEW TABLE specified more than once");
+        reject(
+                node.transitionTables().size() > (oldTable == null || newTable == null ? 1 : 2),
+                invalid,
+                "OLD TABLE or NEW TABLE specified more than once");
         reject(Objects.equals(oldTable, newTable), invalid, "OLD TABLE and NEW TABLE must have different names");
     }
 
     private @Nullable String transitionTable(boolean old) {
-        return node.transitionTables().stream().filter(table -> table.old() == old).map(table -> table.name().text()).findFirst().orElse(null);
+        return node.transitionTables().stream()
+                .filter(table -> table.old() == old)
+                .map(table -> table.name().text())
+                .findFirst()
+                .orElse(null);
     }
 
     private StoredSql store(Expression condition) {
@@ -163,9 +195,16 @@ public final class TriggerCommands {
         used.stream().forEach(column -> {
             boolean old = column < width;
             reject(!node.forEachRow(), invalid, "the WHEN condition of a statement trigger cannot read columns");
-            reject(events.contains(old ? Event.INSERT : Event.DELETE), invalid,
-                    "the WHEN condition of " + (old ? "an INSERT trigger cannot read OLD" : "a DELETE trigger cannot read NEW"));
-            reject(!old && timing == Timing.BEFORE && relation.columns().get(column - width).isGenerated(), invalid,
+            reject(
+                    events.contains(old ? Event.INSERT : Event.DELETE),
+                    invalid,
+                    "the WHEN condition of "
+                            + (old ? "an INSERT trigger cannot read OLD" : "a DELETE trigger cannot read NEW"));
+            reject(
+                    !old
+                            && timing == Timing.BEFORE
+                            && relation.columns().get(column - width).isGenerated(),
+                    invalid,
                     "the WHEN condition of a BEFORE trigger cannot read the generated columns of NEW");
         });
         ObjectReferences references = new ObjectReferences(context.names(), context.coercer()) {
@@ -178,7 +217,8 @@ public final class TriggerCommands {
             /** Writes {@code old} as {@code old.*}, which no later column can hide. */
             @Override
             public Expression expression(Expression expression) {
-                return expression instanceof ColumnReference column && column.name().isSimple()
+                return expression instanceof ColumnReference column
+                                && column.name().isSimple()
                         ? new WholeRow(column.name(), column.position())
                         : super.expression(expression);
             }
@@ -203,7 +243,10 @@ public final class TriggerCommands {
         ddl.lockUsed(function, relation.name());
         ddl.latestAuthorizer().requireOnSchema(function.name().schema(), Privilege.USAGE);
         ddl.latestAuthorizer().require(ObjectAddress.of(function), Privilege.EXECUTE);
-        reject(!function.returnsTrigger(), ErrorCode.INVALID_OBJECT_DEFINITION, "function " + name + " must return type trigger");
+        reject(
+                !function.returnsTrigger(),
+                ErrorCode.INVALID_OBJECT_DEFINITION,
+                "function " + name + " must return type trigger");
         return ObjectAddress.of(function);
     }
 
@@ -215,7 +258,10 @@ public final class TriggerCommands {
     }
 
     private static @Nullable TriggerDef find(SchemaObject relation, String name) {
-        return relation.triggers().stream().filter(trigger -> trigger.name().equals(name)).findFirst().orElse(null);
+        return relation.triggers().stream()
+                .filter(trigger -> trigger.name().equals(name))
+                .findFirst()
+                .orElse(null);
     }
 
     static TriggerDef require(SchemaObject relation, Identifier name) {
@@ -239,7 +285,9 @@ public final class TriggerCommands {
     }
 
     public static void drop(DdlContext ddl, DropTrigger node) {
-        SchemaObject relation = node.ifExists() && ddl.names().find(node.table()) == null ? null : lock(ddl, node.table(), LockMode.ACCESS_EXCLUSIVE);
+        SchemaObject relation = node.ifExists() && ddl.names().find(node.table()) == null
+                ? null
+                : lock(ddl, node.table(), LockMode.ACCESS_EXCLUSIVE);
         if (relation == null || (node.ifExists() && find(relation, node.name().text()) == null)) {
             ddl.skipMissing(ObjectType.TRIGGER, node.name().text());
         } else {
@@ -250,7 +298,8 @@ public final class TriggerCommands {
     public static void rename(DdlContext ddl, RenameTrigger node) {
         SchemaObject relation = lock(ddl, node.table(), LockMode.ACCESS_EXCLUSIVE);
         TriggerDef trigger = require(relation, node.name());
-        if (!node.name().sameName(node.newName()) && find(relation, node.newName().text()) != null) {
+        if (!node.name().sameName(node.newName())
+                && find(relation, node.newName().text()) != null) {
             throw alreadyExists(relation, node.newName());
         }
         put(ddl, relation, trigger.withName(node.newName().text()));
@@ -262,7 +311,9 @@ public final class TriggerCommands {
         TriggerDef named = action.name() == null ? null : require(table, action.name());
         List<Long> disabledKeys = table.disabledKeyIds();
         if (action.all()) {
-            List<Long> keys = Stream.concat(table.foreignKeys().stream(), ddl.catalog().referencesTo(table.id()).stream().map(ForeignKeyReference::key))
+            List<Long> keys = Stream.concat(
+                            table.foreignKeys().stream(),
+                            ddl.catalog().referencesTo(table.id()).stream().map(ForeignKeyReference::key))
                     .map(ForeignKeyDef::id)
                     .toList();
             if (!keys.isEmpty()) {
@@ -270,15 +321,20 @@ public final class TriggerCommands {
             }
             disabledKeys = mode == TriggerDef.Mode.DISABLED ? keys : List.of();
         }
-        ddl.schema().setTriggers(
-                table,
-                table.triggers().stream().map(trigger -> named == null || trigger == named ? trigger.withMode(mode) : trigger).toList(),
-                disabledKeys);
+        ddl.schema()
+                .setTriggers(
+                        table,
+                        table.triggers().stream()
+                                .map(trigger -> named == null || trigger == named ? trigger.withMode(mode) : trigger)
+                                .toList(),
+                        disabledKeys);
     }
 
     /** Rewrites the conditions of a locked relation's triggers. */
     static void rewrite(SchemaEditor schema, SchemaObject relation, UnaryOperator<String> rewriter) {
-        List<TriggerDef> triggers = relation.triggers().stream().map(trigger -> trigger.rewrite(rewriter)).toList();
+        List<TriggerDef> triggers = relation.triggers().stream()
+                .map(trigger -> trigger.rewrite(rewriter))
+                .toList();
         if (!triggers.equals(relation.triggers())) {
             schema.setTriggers(relation, triggers);
         }
@@ -288,14 +344,21 @@ public final class TriggerCommands {
     static void dump(SchemaObject relation, DdlScript script) {
         for (TriggerDef trigger : relation.triggers()) {
             ObjectAddress address = address(relation, trigger);
-            script.addTrigger(address, new PgTrigger(relation, trigger).definition(script.catalog, DdlGenerator::name, true));
+            script.addTrigger(
+                    address, new PgTrigger(relation, trigger).definition(script.catalog, DdlGenerator::name, true));
             if (trigger.mode() != TriggerDef.Mode.ORIGIN) {
                 String action = trigger.mode() == TriggerDef.Mode.DISABLED ? "DISABLE" : "ENABLE " + trigger.mode();
-                script.addTrigger(address, "ALTER TABLE " + DdlGenerator.name(relation) + " " + action + " TRIGGER " + Identifiers.quote(trigger.name()));
+                script.addTrigger(
+                        address,
+                        "ALTER TABLE " + DdlGenerator.name(relation) + " " + action + " TRIGGER "
+                                + Identifiers.quote(trigger.name()));
             }
             if (trigger.constraintName() != null && !trigger.constraintName().equals(trigger.name())) {
-                script.addTrigger(address, "ALTER TABLE " + DdlGenerator.name(relation) + " RENAME "
-                        + DdlGenerator.constraint(trigger.name()) + "TO " + Identifiers.quote(trigger.constraintName()));
+                script.addTrigger(
+                        address,
+                        "ALTER TABLE " + DdlGenerator.name(relation) + " RENAME "
+                                + DdlGenerator.constraint(trigger.name()) + "TO "
+                                + Identifiers.quote(trigger.constraintName()));
             }
         }
     }

@@ -98,7 +98,10 @@ final class ViewHandler extends ObjectHandler<ViewDef> {
     void rewrite(DdlContext ddl, ViewDef view, SqlRewriter rewriter) {
         ViewDef changed = view.withSql(SqlPrinter.rewrite(new SqlParser().parse(view.sql()), rewriter));
         ddl.schema().replaceObject(rewriteDefaults(changed, (column, value) -> rewriter));
-TriggerCommands.rewrite(ddl.schema(), ddl.current(view), sql -> SqlPrinter.rewrite(new SqlParser().parseExpression(sql), rewriter));
+        TriggerCommands.rewrite(
+                ddl.schema(),
+                ddl.current(view),
+                sql -> SqlPrinter.rewrite(new SqlParser().parseExpression(sql), rewriter));
     }
 
     @Override

@@ -1,7 +1,5 @@
 package org.tarndb.planner.exec.modify;
 
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.error.ErrorCode;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +15,8 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Upsert;
@@ -66,12 +66,16 @@ public record TableModify(
 
         /** Chooses the row lock from the assigned columns, as PostgreSQL does, because a later upgrade could deadlock. */
         public LockMode updateMode(TableDef table) {
-            return values.stream().anyMatch(value -> isKey(table, value.ordinal())) ? LockMode.KEY_WRITE : LockMode.WRITE;
+            return values.stream().anyMatch(value -> isKey(table, value.ordinal()))
+                    ? LockMode.KEY_WRITE
+                    : LockMode.WRITE;
         }
 
         private static boolean isKey(TableDef table, int ordinal) {
             return table.primaryKey().contains(ordinal)
-                    || table.entries().stream().anyMatch(index -> index.index().unique() && !index.isComputed() && index.usesColumn(ordinal));
+                    || table.entries().stream()
+                            .anyMatch(index ->
+                                    index.index().unique() && !index.isComputed() && index.usesColumn(ordinal));
         }
     }
 
@@ -106,7 +110,8 @@ public record TableModify(
         return operators == null
                 && onConflict == null
                 && returning.isEmpty()
-                && checks.isEmpty() && table.triggers().isEmpty()
+                && checks.isEmpty()
+                && table.triggers().isEmpty()
                 && actions.size() == 1
                 && actions.get(0).values().stream()
                         .noneMatch(column -> Exprs.isVolatile(column.value().source()))

@@ -1,14 +1,12 @@
 package org.tarndb.planner.exec.modify;
 
 import java.util.EnumMap;
-import org.tarndb.storage.catalog.TriggerDef;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.Stream;
-import org.tarndb.txn.trigger.StatementTriggers;
-import java.util.Set;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.exec.PooledContext;
@@ -17,6 +15,7 @@ import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableModify.OnConflict;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -26,6 +25,7 @@ import org.tarndb.txn.Upsert;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.memory.Reservation;
+import org.tarndb.txn.trigger.StatementTriggers;
 
 /** One execution of a {@link TableModify}. Not thread-safe. */
 public final class TableWriter {
@@ -43,7 +43,7 @@ public final class TableWriter {
     private final @Nullable Upsert upsert;
     private final @Nullable ResultBuffer returned;
     private final CurrentRow current;
-    
+
     /** The triggers of each kind of change that the statement can make, or null if the table has none. */
     private final @Nullable Map<Action.Kind, StatementTriggers.Operation> triggers;
 
@@ -78,7 +78,8 @@ public final class TableWriter {
         }
         assigned.remove(Action.Kind.NOTHING);
         Map<Action.Kind, StatementTriggers.Operation> started = new EnumMap<>(Action.Kind.class);
-        assigned.forEach((kind, columns) -> started.put(kind, rows.triggers().begin(plan.table(), TriggerDef.Event.valueOf(kind.name()), columns, false)));
+        assigned.forEach((kind, columns) -> started.put(
+                kind, rows.triggers().begin(plan.table(), TriggerDef.Event.valueOf(kind.name()), columns, false)));
         return started;
     }
 
@@ -88,7 +89,8 @@ public final class TableWriter {
     }
 
     /** Returns the values that BEFORE ROW triggers leave for a change, or null if they skip it. */
-    private @Nullable Object @Nullable [] fire(StatementTriggers.Operation before, byte @Nullable [] oldRow, @Nullable Object @Nullable [] values) {
+    private @Nullable Object @Nullable [] fire(
+            StatementTriggers.Operation before, byte @Nullable [] oldRow, @Nullable Object @Nullable [] values) {
         @Nullable Object[] old = before.valuesOf(oldRow);
         @Nullable Object[] proposed = values == null ? null : values.clone();
         for (int i = 0; proposed != null && old != null && i < proposed.length; i++) {
@@ -185,7 +187,7 @@ public final class TableWriter {
     private boolean insertOrUpdate(Upsert writer, byte[] row) {
         Upsert.Conflict conflict = writer.insert(row);
         if (conflict == null) {
-afterRow(Action.Kind.INSERT, null, row);
+            afterRow(Action.Kind.INSERT, null, row);
             return true;
         }
         Action action = Objects.requireNonNull(plan.onConflict()).action();
@@ -204,7 +206,7 @@ afterRow(Action.Kind.INSERT, null, row);
             return false; // A subquery has run a statement in WITH that changed the row.
         }
         writer.update(conflict, updated);
-afterRow(Action.Kind.UPDATE, conflict.row(), updated);
+        afterRow(Action.Kind.UPDATE, conflict.row(), updated);
         return true;
     }
 
@@ -274,7 +276,7 @@ afterRow(Action.Kind.UPDATE, conflict.row(), updated);
     private @Nullable Object[] updatedValues(Action action, byte[] row) {
         @Nullable Object[] values = assign(action, table.layout().decodeInline(row));
         current.newValues = values;
-return values;
+        return values;
     }
 
     private byte[] encode(@Nullable Object[] values) {
@@ -313,7 +315,10 @@ return values;
     /** Ends the changes, and returns the rows of RETURNING, or else the number of changed rows. */
     public Result result() {
         if (triggers != null) {
-            Stream.of(Action.Kind.DELETE, Action.Kind.UPDATE, Action.Kind.INSERT).map(triggers::get).filter(Objects::nonNull).forEach(StatementTriggers.Operation::end);
+            Stream.of(Action.Kind.DELETE, Action.Kind.UPDATE, Action.Kind.INSERT)
+                    .map(triggers::get)
+                    .filter(Objects::nonNull)
+                    .forEach(StatementTriggers.Operation::end);
         }
         return returned == null ? Result.ofCount(count) : Result.ofRows(returned);
     }

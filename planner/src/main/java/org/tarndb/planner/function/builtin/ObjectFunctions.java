@@ -63,7 +63,9 @@ final class ObjectFunctions implements FunctionLibrary {
                 a -> Optional.ofNullable(objects(a).user(a.integer(0)))
                         .map(UserDef::name)
                         .or(() -> Optional.of("unknown (OID=" + a.integer(0) + ")")));
-        d.scalar("pg_trigger_depth() -> integer", "Number of triggers that are running.", a -> (long) SystemFunctions.services(a).triggerDepth()).stable();
+        d.scalar("pg_trigger_depth() -> integer", "Number of triggers that are running.", a ->
+                        (long) SystemFunctions.services(a).triggerDepth())
+                .stable();
         d.scalar(
                 "pg_encoding_to_char(integer) -> text",
                 "Name of an encoding.",
@@ -160,8 +162,12 @@ final class ObjectFunctions implements FunctionLibrary {
                 "Definition of a constraint.",
                 a -> Optional.ofNullable(objects(a).constraint(a.integer(0)))
                         .map(constraint -> constraint.definition(names(a), a.bool(1))));
-        lookup(d, "pg_get_triggerdef(oid, pretty boolean = false) -> text", "Definition of a trigger.",
-                a -> Optional.ofNullable(objects(a).trigger(a.integer(0))).map(trigger -> trigger.definition(names(a), a.bool(1))));
+        lookup(
+                d,
+                "pg_get_triggerdef(oid, pretty boolean = false) -> text",
+                "Definition of a trigger.",
+                a -> Optional.ofNullable(objects(a).trigger(a.integer(0)))
+                        .map(trigger -> trigger.definition(names(a), a.bool(1))));
         lookup(
                 d,
                 "pg_get_viewdef(regclass [, pretty boolean]) -> text",
