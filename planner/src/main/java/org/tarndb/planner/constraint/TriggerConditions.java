@@ -29,7 +29,7 @@ public final class TriggerConditions {
                             null,
                             OutputColumn.references(columns, scope.width()),
                             List.of(),
-                            relation),
+                            relation::rowType),
                     false);
         }
         return new ExpressionBinder(context, scope, "trigger WHEN conditions").bindCondition(condition);
