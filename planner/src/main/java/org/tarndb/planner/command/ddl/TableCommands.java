@@ -94,7 +94,7 @@ public final class TableCommands {
         if (key != null && !keysRows) {
             indexes.add(specs.deferrableKey(key, keys.get(0).name()));
         }
-        List<Integer> rowKey = keysRows ? specs.ordinals(key.columns(), "primary key") : List.of();
+        List<Integer> rowKey = key != null && keysRows ? specs.ordinals(key.columns(), "primary key") : List.of();
         String rowKeyName = specs.primaryKeyName(keysRows ? keys.get(0).name() : null);
         keys.stream().skip(key == null ? 0 : 1).map(specs::unique).forEach(indexes::add);
         TableDef table = ddl.schema()
