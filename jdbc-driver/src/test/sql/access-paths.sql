@@ -186,3 +186,11 @@ SELECT count(*) FROM (SELECT a, b FROM wide LIMIT 10) s WHERE a < -150 OR b IN (
 SELECT count(*) FROM (SELECT DISTINCT ON (id % 2) a, b FROM wide) s
     WHERE a < -150 OR b IN (SELECT id FROM wide WHERE id <= 150);
 --> 2
+
+WITH c AS (SELECT a, b FROM wide LIMIT 10)
+SELECT count(*) FROM c JOIN wide w ON w.id = abs(c.a)
+    WHERE w.a < -150 OR w.b IN (SELECT id FROM wide WHERE id <= 150) AND c.b > 0;
+--> 10
+
+WITH c AS (SELECT 1 / (id - 7) AS x FROM wide) SELECT count(*) FROM wide WHERE id > 0 OR id IN (SELECT x FROM c);
+--> 300

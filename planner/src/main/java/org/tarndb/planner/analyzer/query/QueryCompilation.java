@@ -1,11 +1,13 @@
 package org.tarndb.planner.analyzer.query;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.prepare.RelOptTableImpl;
 import org.apache.calcite.rel.RelNode;
@@ -261,6 +263,18 @@ public final class QueryCompilation implements QueryPlanner {
         rel = rules.apply(ColumnPruner.prune(rel));
         subqueries.planAll(rel);
         return new PhysicalPlanner(statistics, sources.access(), cancellation).plan(rel);
+    }
+
+    /** Returns whether a test holds for a query, or for that of a common table expression that it reads. */
+    boolean anyQuery(RelNode query, Predicate<RelNode> test) {
+        return test.test(query) || anyCommonTable(query, test, new HashSet<>());
+    }
+
+    private boolean anyCommonTable(RelNode rel, Predicate<RelNode> test, Set<CommonTableDefinition> seen) {
+        CommonTableDefinition table = commonTableScans.get(rel);
+        return table == null
+                ? rel.getInputs().stream().anyMatch(input -> anyCommonTable(input, test, seen))
+                : seen.add(table) && (test.test(table.rel()) || anyCommonTable(table.rel(), test, seen));
     }
 
     private RelNode inline(RelNode rel) {

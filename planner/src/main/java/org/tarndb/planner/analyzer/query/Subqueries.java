@@ -191,7 +191,7 @@ final class Subqueries {
         List<Expr> operands = or.operands();
         // The input and all operands but the last are planned several times.
         boolean copiesAgree = Rels.isRepeatable(input)
-                && !Rels.dependsOnInputOrder(input)
+                && !compilation.anyQuery(input, Rels::dependsOnInputOrder)
                 && !anySubquery(operands.subList(0, operands.size() - 1), Rels::dependsOnInputOrder);
         // A join may run its subquery even if the earlier operands accept all rows.
         return copiesAgree
@@ -202,7 +202,9 @@ final class Subqueries {
     private boolean anySubquery(List<Expr> exprs, Predicate<RelNode> test) {
         return exprs.stream()
                 .anyMatch(expr -> Exprs.contains(
-                        expr, part -> part instanceof Subquery subquery && test.test(definition(subquery).rel)));
+                        expr,
+                        part -> part instanceof Subquery subquery
+                                && compilation.anyQuery(definition(subquery).rel, test)));
     }
 
     /** Returns whether a condition restricts an indexed column to constants or to the rows of a subquery. */
