@@ -19,6 +19,10 @@ import org.tarndb.parser.grammar.TarnLexer;
 public record StatementShape(String text, List<Object> values) {
     private static final int MAX_LENGTH = 4096;
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
+
+    /** The form in which clients pass an OID to a function. */
+    private static final Pattern QUOTED_ID = Pattern.compile("'\\d+'");
+
     private static final Set<Integer> STATEMENTS =
             Set.of(TarnLexer.SELECT, TarnLexer.WITH, TarnLexer.UPDATE, TarnLexer.DELETE);
 
@@ -63,14 +67,19 @@ public record StatementShape(String text, List<Object> values) {
                 case TarnLexer.QUESTION, TarnLexer.NUMBERED_PARAMETER -> true;
                 case TarnLexer.ROLLUP, TarnLexer.CUBE, TarnLexer.GROUPING, TarnLexer.CONFLICT -> true;
                 case TarnLexer.ON -> previous == TarnLexer.DISTINCT;
-                case TarnLexer.EXACT_NUMBER, TarnLexer.STRING, TarnLexer.DOLLAR_STRING, TarnLexer.NATIONAL_STRING ->
-                    byDepth >= 0;
+                case TarnLexer.STRING, TarnLexer.DOLLAR_STRING, TarnLexer.NATIONAL_STRING -> byDepth >= 0;
+                case TarnLexer.EXACT_NUMBER -> byDepth >= 0 && !isColumnPosition();
                 default -> false;
             };
         }
 
+        private boolean isColumnPosition() {
+            return depth == byDepth && (previous == TarnLexer.BY || previous == TarnLexer.COMMA);
+        }
+
         private void append(Token token) {
-            Object value = isOperand() ? valueOf(token) : null;
+            boolean isQuotedId = previous == TarnLexer.LPAREN && QUOTED_ID.matcher(token.getText()).matches();
+            Object value = isOperand() || isQuotedId ? valueOf(token) : null;
             if (value == null) {
                 text.append(token.getText());
             } else {

@@ -104,7 +104,9 @@ final class GenericPlans {
         List<SqlType> types = planned.plan().parameterTypes();
         Parameters literals = new Parameters(values.size());
         for (int i = 0; i < values.size(); i++) {
-            Object value = types.size() == values.size() ? convert(values.get(i), types.get(i)) : null;
+            Object value = types.size() == values.size()
+                    ? convert(values.get(i), types.get(i), planned.parameterTargets().get(i))
+                    : null;
             if (value == null) {
                 return null;
             }
@@ -115,8 +117,12 @@ final class GenericPlans {
         return literals;
     }
 
-    /** Returns a parameter value, or null if the analyzer must see the literal, as with {@code 'today'}. */
-    private static @Nullable Object convert(Object literal, SqlType type) {
+    /**
+     * Returns a parameter value, or null if the analyzer must see the literal, as with {@code 'today'}.
+     *
+     * @param target the type that the parameter is compared with or stored in, which limits a quoted integer
+     */
+    private static @Nullable Object convert(Object literal, SqlType type, @Nullable SqlType target) {
         if (!(literal instanceof String text)) {
             return literal instanceof Integer number ? (Object) number.longValue() : literal;
         }
@@ -124,6 +130,8 @@ final class GenericPlans {
             return switch (type.kind()) {
                 case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
                     Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
+                case BIGINT ->
+                    target == null ? null : Casts.cast(text, SqlType.UNKNOWN, target.unconstrained(), ZoneOffset.UTC);
                 default -> null;
             };
         } catch (TarnException e) {

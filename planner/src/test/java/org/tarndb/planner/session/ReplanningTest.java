@@ -65,6 +65,22 @@ class ReplanningTest {
         }
     }
 
+    @Test
+    void sharesPlanBetweenQuotedOids() {
+        try (InMemoryDatabase memory = new InMemoryDatabase();
+                Client client = memory.connect()) {
+            String sql = "SELECT relname, pg_relation_is_publishable('1259') IS NULL FROM pg_class"
+                    + " WHERE oid = '%s' AND relchecks = '%s' ORDER BY 1, 2";
+            for (int oid = 1; oid < 5; oid++) {
+                assertEquals("[]", client.text(sql.formatted(oid, 0)));
+            }
+            DefaultPreparedSql shared = (DefaultPreparedSql) client.session().prepare(sql.formatted(1259, 0));
+            assertEquals(3, shared.planned().plan().parameterTypes().size(), "should use the generic plan");
+            assertEquals("[[pg_class, false]]", client.text(sql.formatted(1259, 0)));
+            assertEquals(Client.ERROR + "22003", client.outcome(sql.formatted(1259, 40_000)));
+        }
+    }
+
     private static void fill(Session session, String table, int rows, String values) {
         StringBuilder sql = new StringBuilder("INSERT INTO " + table + " VALUES ");
         for (int i = 0; i < rows; i++) {
