@@ -17,7 +17,10 @@ final class SegmentWriter implements AutoCloseable {
     /** The size below which updating the file size dominates the cost of a force. */
     private static final int SMALL_FORCE_BYTES = 8 << 10;
 
-    /** The number of consecutive small forces after which more of them are likely to follow. */
+    /** The number of small forces that a large one cancels. An occasional large commit must not end preallocation. */
+    private static final int LARGE_FORCE_PENALTY = 4;
+
+    /** The number of recent small forces after which more of them are likely to follow. */
     private static final int FORCES_BEFORE_PREALLOCATION = 64;
 
     private static final int MAX_PREALLOCATED_BYTES = 128 << 10;
@@ -109,8 +112,11 @@ final class SegmentWriter implements AutoCloseable {
     /** Makes all written frames durable. */
     void force() {
         if (forcedOffset < writtenOffset) {
-            smallForces = writtenOffset - forcedOffset < SMALL_FORCE_BYTES ? smallForces + 1 : 0;
-            if (smallForces >= FORCES_BEFORE_PREALLOCATION && writtenOffset >= allocatedOffset) {
+            boolean small = writtenOffset - forcedOffset < SMALL_FORCE_BYTES;
+            smallForces = small
+                    ? Math.min(smallForces + 1, 2 * FORCES_BEFORE_PREALLOCATION)
+                    : Math.max(smallForces - LARGE_FORCE_PENALTY, 0);
+            if (small && smallForces >= FORCES_BEFORE_PREALLOCATION && writtenOffset >= allocatedOffset) {
                 preallocate();
             }
             forceFailed = true;

@@ -58,8 +58,8 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
 
     /** Converts a value of type {@code from} to the equal value of the key part's type. Returns null if none exists. */
     static @Nullable Object equal(SqlType part, SqlType from, Object value) {
-        if (part.kind().isInteger() && Casts.isIdentity(from, part)) {
-            return value;
+        if (part.kind().isInteger() && value instanceof Long number) {
+            return number >= Numbers.min(part.kind()) && number <= Numbers.max(part.kind()) ? value : null;
         }
         Bound lower = lower(part, from, value, true);
         Bound upper = upper(part, from, value, true);

@@ -59,13 +59,13 @@ final class Selectivity {
                         .thenComparingInt(access -> access.unused().size()));
         if (best.unused().size() == conjuncts.size()) {
             double product = 1;
-            double floor = MIN_GUESS;
+            double measured = 1;
             for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
                 double factor = withoutIndex(scan, conjunct);
                 product *= factor;
-                floor = Math.min(floor, factor);
+                measured *= factor < EQUALITY ? factor : 1; // Only a count or a sample yields so little.
             }
-            return Math.max(product, floor);
+            return Math.max(product, Math.min(MIN_GUESS, measured));
         }
         double fraction =
                 Math.min(1, new KeyRangeEstimator(statistics).rows(best) / Math.max(1, statistics.rows(table)));
