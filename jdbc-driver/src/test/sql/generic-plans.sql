@@ -210,3 +210,40 @@ SELECT id + 1 AS x, id + 1 FROM t WHERE id = 1 GROUP BY ROLLUP (id, x);
 --> 2|2
 --> NULL|NULL
 --> NULL|NULL
+
+SELECT id + 1, id + 5 FROM t WHERE id = '1' GROUP BY 1, 2 HAVING id + 5 > 0 ORDER BY 2, 1;
+--> 2|6
+
+SELECT id + 2, id + 5 FROM t WHERE id = '1' GROUP BY 1, 2 HAVING id + 5 > 0 ORDER BY 2, 1;
+--> 3|6
+
+SELECT id + 3, id + 5 FROM t WHERE id = '1' GROUP BY 1, 2 HAVING id + 5 > 0 ORDER BY 2, 1;
+--> 4|6
+
+SELECT id + 4, id + 5 FROM t WHERE id = '1' GROUP BY 1, 2 HAVING id + 5 > 0 ORDER BY 2, 1;
+--> 5|6
+
+SELECT id + 5, id + 5 FROM t WHERE id = '1' GROUP BY 1, 2 HAVING id + 5 > 0 ORDER BY 2, 1;
+--> 6|6
+
+SELECT id * 2, length('12') FROM t WHERE id = '1' ORDER BY 1;
+--> 2|2
+
+SELECT id * 2, length('12') FROM t WHERE id = '2' ORDER BY 1;
+--> 4|2
+
+SELECT id * 2, length('12') FROM t WHERE id = '3' ORDER BY 1;
+--> 6|2
+
+SELECT id * 2, length('12') FROM t WHERE id = '4' ORDER BY 1;
+
+SELECT id * 2, length('12') FROM t WHERE id = ' 1' ORDER BY 1;
+--> 2|2
+
+SELECT id * 2, length('12') FROM t WHERE id = '-1' ORDER BY 1;
+
+SELECT id * 2, length('12') FROM t WHERE id = '1.5' ORDER BY 1;
+--> ERROR 22P02
+
+SELECT id * 2, length('12') FROM t WHERE id = '3000000000' ORDER BY 1;
+--> ERROR 22003

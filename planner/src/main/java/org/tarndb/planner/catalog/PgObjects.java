@@ -1,5 +1,6 @@
 package org.tarndb.planner.catalog;
 
+import java.util.NavigableMap;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -201,6 +202,9 @@ public final class PgObjects {
     /** The result of {@link #addressAt} for each location, once computed. */
     private volatile @Nullable Map<Location, ObjectAddress> addresses;
 
+    /** The index for {@link #withNames}, once computed. */
+    private volatile @Nullable NavigableMap<String, List<SchemaObject>> objectsByName;
+
     public PgObjects(Catalog catalog, Supplier<BuiltIns> builtIns) {
         this.catalog = catalog;
         this.builtIns = builtIns;
@@ -233,12 +237,29 @@ public final class PgObjects {
         return new Selection(objects, name);
     }
 
-    /** Selects by a test of the names that {@link #withName} finds, and selects all built-in objects. */
-    public Selection withNames(Predicate<String> test) {
-        Stream<SchemaObject> arrays = catalog.objects().stream()
-                .filter(object -> (object.kind() == ObjectKind.TYPE || object.hasRowType())
-                        && test.test("_" + object.name().name()));
-        return new Selection(distinct(Stream.concat(catalog.objectsWithName(test).stream(), arrays)), null);
+    /**
+     * Selects by a range of the names that {@link #withName} finds, and selects all built-in objects.
+     *
+     * @param start the lower end, which need not be in the range
+     */
+    public Selection withNames(String start, Predicate<String> inRange) {
+        NavigableMap<String, List<SchemaObject>> sorted = objectsByName;
+        if (sorted == null) {
+            sorted = new TreeMap<>(SqlType.NAME::compare);
+            for (SchemaObject object : catalog.objects()) {
+                List<String> names = new ArrayList<>(catalog.namesOf(object));
+                typesOf(object).forEach(type -> names.add(type.name().name()));
+                for (String name : names) {
+                    sorted.computeIfAbsent(name, unused -> new ArrayList<>(1)).add(object);
+                }
+            }
+            objectsByName = sorted;
+        }
+        return new Selection(
+                distinct(sorted.tailMap(start, inRange.test(start)).entrySet().stream()
+                        .takeWhile(entry -> inRange.test(entry.getKey()))
+                        .flatMap(entry -> entry.getValue().stream())),
+                null);
     }
 
     private static List<SchemaObject> distinct(Stream<SchemaObject> objects) {

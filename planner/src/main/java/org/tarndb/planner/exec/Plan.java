@@ -26,6 +26,20 @@ public interface Plan {
     /** Implements {@link #open}, which callers use so that EXPLAIN ANALYZE sees every node. */
     Operator createOperator(ExecutionContext context);
 
+    /** A node that returns every row of its inputs, which have the same column types. */
+    interface Union extends Plan {
+
+        @Override
+        default List<SqlType> outputTypes() {
+            return inputs().get(0).outputTypes();
+        }
+
+        @Override
+        default double estimatedRows() {
+            return inputs().stream().mapToDouble(Plan::estimatedRows).sum();
+        }
+    }
+
     /** A node with one input. By default it has the input's columns and number of rows. */
     interface Unary extends Plan {
         Plan input();

@@ -57,7 +57,7 @@ final class ViewBuilder<T> {
             Selection named = value instanceof Long oid
                     ? objects.withOid(oid)
                     : value instanceof VirtualScan.Range range
-                            ? objects.withNames(range::contains)
+                            ? objects.withNames(range.start(), range.contains()::test)
                             : objects.withName((String) value);
             return this == REFERENCED_OID || this == REFERENCED_NAME ? named.withDependents() : named;
         }
@@ -249,7 +249,7 @@ final class ViewBuilder<T> {
             items = source.apply(scan).filter(item -> {
                 Object value = value(item, keyField, scan);
                 return keyValue instanceof VirtualScan.Range range
-                        ? value != null && range.contains(value)
+                        ? value != null && range.contains().test(value)
                         : keyValue.equals(value);
             });
         }

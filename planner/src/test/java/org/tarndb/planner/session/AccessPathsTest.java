@@ -181,6 +181,21 @@ class AccessPathsTest {
         assertSame(all, planFor(sql, "2024-01-02"));
     }
 
+    @Test
+    void countsOnlyChosenKeyOfCheapPlan() {
+        String sql = "SELECT note FROM orders WHERE status = 'done' AND due > ? AND created > '2024-01-02'";
+        PlannedStatement few = planFor(sql, "2025-06-20");
+        assertEquals(1, few.guards().size());
+        assertTrue(planFor(sql, "2020-01-01").guards().size() > 1);
+    }
+
+    @Test
+    void multipliesSampledSelectivities() {
+        client.run("CREATE TABLE part AS SELECT n % 25 AS brand, n % 41 AS size FROM generate_series(1, 2050) n");
+        String plan = client.text("EXPLAIN SELECT FROM part WHERE brand = 1 AND size = 1");
+        assertTrue(plan.endsWith("rows=2]]"), plan);
+    }
+
     private PlannedStatement planFor(String sql, Object value) {
         DefaultPreparedSql prepared = (DefaultPreparedSql) client.session().prepare(sql);
         client.session().execute(prepared, Client.parameters(value), 0).rows().close();

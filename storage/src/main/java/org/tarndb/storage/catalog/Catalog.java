@@ -174,20 +174,11 @@ public final class Catalog {
         return List.copyOf(found.values());
     }
 
-    /** Returns the objects whose name, or the name of one of whose indexes and constraints, passes a test. */
-    public List<SchemaObject> objectsWithName(Predicate<String> test) {
-        List<SchemaObject> found = new ArrayList<>();
-        for (SchemaObject object : objects()) {
-            for (Outline.Name name : Objects.requireNonNull(graph.outlines().get(object.id()))
-                    .names
-                    .keySet()) {
-                if (test.test(name.name().name())) {
-                    found.add(object);
-                    break;
-                }
-            }
-        }
-        return found;
+    /** Returns the names by which {@link #objectsWithName} finds an object. */
+    public List<String> namesOf(SchemaObject object) {
+        return Objects.requireNonNull(graph.outlines().get(object.id())).names.keySet().stream()
+                .map(name -> name.name().name())
+                .toList();
     }
 
     /** Returns the object that has an ID, or that has an index or constraint with that ID. Returns null if none does. */

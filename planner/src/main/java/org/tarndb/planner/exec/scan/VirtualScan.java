@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.scan;
 
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -48,11 +49,8 @@ public record VirtualScan(
     /** The values to find in a column, none of which matches NULL, or one interval in a key that holds names. */
     public record Search(int field, String column, SqlType type, KeyBounds bounds) {}
 
-    /** An interval of values. */
-    @FunctionalInterface
-    public interface Range {
-        boolean contains(Object value);
-    }
+    /** An interval of names, none of which precedes {@code start}. */
+    public record Range(String start, Predicate<Object> contains) {}
 
     public VirtualScan {
         outputTypes = List.copyOf(outputTypes);
@@ -94,7 +92,9 @@ public record VirtualScan(
             KeyBounds.Interval interval = key.bounds.intervals().get(0);
             Bound lower = Bound.evaluate(key.type, interval.lower(), interval.lowerInclusive(), true, context);
             Bound upper = Bound.evaluate(key.type, interval.upper(), interval.upperInclusive(), false, context);
-            Range range = value -> admits(lower, 1, key.type, value) && admits(upper, -1, key.type, value);
+            Range range = new Range(
+                    Objects.toString(lower.value(), ""),
+                    value -> admits(lower, 1, key.type, value) && admits(upper, -1, key.type, value));
             return Objects.requireNonNull(source.rows(context, fields, key.field, range));
         }
         Set<@Nullable Object> values = new LinkedHashSet<>();

@@ -7,25 +7,14 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.vector.Batch;
-import org.tarndb.storage.type.SqlType;
 
 /** A node that concatenates its inputs, which must have the same column types. */
-public record UnionAll(List<Plan> inputs) implements Plan {
+public record UnionAll(List<Plan> inputs) implements Plan.Union {
     public UnionAll {
         inputs = List.copyOf(inputs);
         if (inputs.isEmpty()) {
             throw new IllegalArgumentException("UNION ALL requires at least one input");
         }
-    }
-
-    @Override
-    public double estimatedRows() {
-        return inputs.stream().mapToDouble(Plan::estimatedRows).sum();
-    }
-
-    @Override
-    public List<SqlType> outputTypes() {
-        return inputs.get(0).outputTypes();
     }
 
     @Override

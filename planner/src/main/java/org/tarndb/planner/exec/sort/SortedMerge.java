@@ -10,23 +10,12 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.vector.Batch;
-import org.tarndb.storage.type.SqlType;
 
 /** A node that returns the rows of several sorted inputs in the same order. The inputs have the same column types. */
-public record SortedMerge(List<Plan> inputs, List<SortKey> keys) implements Plan {
+public record SortedMerge(List<Plan> inputs, List<SortKey> keys) implements Plan.Union {
     public SortedMerge {
         inputs = List.copyOf(inputs);
         keys = List.copyOf(keys);
-    }
-
-    @Override
-    public double estimatedRows() {
-        return inputs.stream().mapToDouble(Plan::estimatedRows).sum();
-    }
-
-    @Override
-    public List<SqlType> outputTypes() {
-        return inputs.get(0).outputTypes();
     }
 
     @Override
