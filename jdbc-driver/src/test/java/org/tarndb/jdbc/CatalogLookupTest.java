@@ -35,6 +35,7 @@ class CatalogLookupTest {
         execute("""
                 CREATE SCHEMA other;
                 CREATE TYPE mood AS ENUM ('sad', 'glad');
+                CREATE TYPE pair AS (a int, b mood);
                 CREATE DOMAIN positive AS int DEFAULT 1 CONSTRAINT is_positive CHECK (VALUE > 0);
                 CREATE DOMAIN small AS positive NOT NULL;
                 CREATE TABLE parent (id serial PRIMARY KEY, code text UNIQUE, moods mood[], gone int, n small);

@@ -78,7 +78,8 @@ public record StatementShape(String text, List<Object> values) {
         }
 
         private void append(Token token) {
-            boolean isQuotedId = previous == TarnLexer.LPAREN && QUOTED_ID.matcher(token.getText()).matches();
+            boolean isQuotedId = previous == TarnLexer.LPAREN
+                    && QUOTED_ID.matcher(token.getText()).matches();
             Object value = isOperand() || isQuotedId ? valueOf(token) : null;
             if (value == null) {
                 text.append(token.getText());

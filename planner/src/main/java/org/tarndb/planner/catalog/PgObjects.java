@@ -1,6 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import java.util.NavigableMap;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -12,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;

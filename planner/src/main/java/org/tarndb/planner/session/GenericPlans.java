@@ -105,7 +105,10 @@ final class GenericPlans {
         Parameters literals = new Parameters(values.size());
         for (int i = 0; i < values.size(); i++) {
             Object value = types.size() == values.size()
-                    ? convert(values.get(i), types.get(i), planned.parameterTargets().get(i))
+                    ? convert(
+                            values.get(i),
+                            types.get(i),
+                            planned.parameterTargets().get(i))
                     : null;
             if (value == null) {
                 return null;

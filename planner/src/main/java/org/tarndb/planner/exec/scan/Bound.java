@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.KeyLimit;
 import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
