@@ -1,5 +1,12 @@
 package org.tarndb.parser;
 
+import java.util.function.Supplier;
+import java.util.function.Function;
+import org.antlr.v4.runtime.Parser;
+import org.tarndb.parser.grammar.PlTokens;
+import org.tarndb.parser.grammar.PlParser;
+import org.tarndb.parser.build.ProgramBuilder;
+import org.tarndb.parser.ast.plpgsql.Program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -65,6 +72,24 @@ public final class SqlParser {
         });
     }
 
+    /**
+     * Parses the body of a PL/pgSQL routine, calling {@code poll} like {@link #parse(String, Runnable)}.
+     *
+     * @throws ParseException if the code or its embedded SQL is invalid
+     */
+    public Program parseProgram(String code, Runnable poll) {
+        SourceText source = new SourceText(code);
+        List<Token> visible = visibleTokens(new SqlTokens(code), source);
+        new SyntaxErrors(source, visible).checkTokens();
+        PlParser parser = new PlParser(new BoundedTokenStream(PlTokens.convert(visible), poll));
+        ProgramBuilder builder = new ProgramBuilder(source, sql -> parse(sql, poll).statement());
+        return run(
+                parser,
+                () -> builder.program(parser.program()),
+                source,
+                token -> source.error(token, "syntax error " + SyntaxErrors.describeLocation(token), null));
+    }
+
     private interface Production<T> {
         T parse(SourceText source, TarnParser parser);
     }
@@ -75,11 +100,16 @@ public final class SqlParser {
         SyntaxErrors errors = new SyntaxErrors(source, visible);
         errors.checkTokens();
         QueryParentheses.mark(visible);
+        TarnParser parser = new TarnParser(new BoundedTokenStream(visible, poll));
+        return run(parser, () -> production.parse(source, parser), source, token -> errors.explain(startRule, token));
+    }
+
+    private static <T> T run(
+            Parser parser, Supplier<T> production, SourceText source, Function<Token, ParseException> syntaxError) {
         try {
-            return parseTwoStage(new BoundedTokenStream(visible, poll), source, production);
+            return parseTwoStage(parser, production);
         } catch (ParseCancellationException e) {
-            throw errors.explain(
-                    startRule, ((RecognitionException) Objects.requireNonNull(e.getCause())).getOffendingToken());
+            throw syntaxError.apply(((RecognitionException) Objects.requireNonNull(e.getCause())).getOffendingToken());
         } catch (NestingException e) {
             throw ParseException.tooComplex(source.position(e.token()));
         } catch (StackOverflowError e) {
@@ -89,17 +119,16 @@ public final class SqlParser {
     }
 
     /** Uses ANTLR's two-stage strategy: fast SLL prediction first, and full LL prediction only if that fails. */
-    private static <T> T parseTwoStage(CommonTokenStream tokens, SourceText source, Production<T> production) {
-        TarnParser parser = new TarnParser(tokens);
+    private static <T> T parseTwoStage(Parser parser, Supplier<T> production) {
         parser.removeErrorListeners();
         parser.setErrorHandler(new BailErrorStrategy());
         parser.getInterpreter().setPredictionMode(PredictionMode.SLL);
         try {
-            return production.parse(source, parser);
+            return production.get();
         } catch (ParseCancellationException e) {
             parser.reset();
             parser.getInterpreter().setPredictionMode(PredictionMode.LL);
-            return production.parse(source, parser);
+            return production.get();
         }
     }
 

@@ -90,7 +90,7 @@ final class SyntaxErrors {
         return token.getType() == Token.EOF || token.getType() == TarnLexer.SEMICOLON;
     }
 
-    private static String describeLocation(Token token) {
+    static String describeLocation(Token token) {
         if (token.getType() == Token.EOF) {
             return "at end of input";
         }

@@ -28,8 +28,12 @@ final class NameBuilder {
 
     /** Builds an identifier from a name or keyword token. */
     Identifier identifier(Token token) {
+        return identifier(token, token.getType() == TarnLexer.QUOTED_IDENTIFIER);
+    }
+
+    Identifier identifier(Token token, boolean quoted) {
         String text = token.getText();
-        if (token.getType() != TarnLexer.QUOTED_IDENTIFIER) {
+        if (!quoted) {
             return new Identifier(Identifier.truncate(Identifier.fold(text)), false, source.position(token));
         }
         String unquoted = QuotedText.decode(token);

@@ -63,6 +63,11 @@ public final class ParseException extends RuntimeException {
                 "Split the statement, or move subqueries into a WITH clause.");
     }
 
+    /** Returns a copy with a position in an enclosing text. */
+    public ParseException at(Position outer) {
+        return new ParseException(sqlState, outer, primaryMessage, detail, hint);
+    }
+
     /** Returns the line number, starting at 1. */
     public int line() {
         return position.line();

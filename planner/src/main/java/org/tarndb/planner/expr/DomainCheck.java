@@ -91,7 +91,7 @@ public record DomainCheck(Expr operand, DomainDef.Use domain, List<Constraint> c
                 : new TarnException(
                                 ErrorCode.CHECK_VIOLATION,
                                 "value for domain " + name + " violates check constraint \"" + check.name() + "\"")
-                        .withSubject(new TarnException.Subject(name.schema(), null, null, check.name()));
+                        .withSubject(new TarnException.Subject(name.schema(), null, null, check.name(), name.name()));
     }
 
     @Override

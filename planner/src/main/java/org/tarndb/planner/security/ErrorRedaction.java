@@ -85,7 +85,7 @@ public final class ErrorRedaction {
     /** Returns false if an error of DDL or of a commit concerns a table that the user cannot read. */
     private static boolean ownsSubject(TarnException error, Authorizer user) {
         TarnException.Subject subject = error.subject();
-        SchemaObject table = subject == null || subject.table() == null
+        SchemaObject table = subject == null || subject.schema() == null || subject.table() == null
                 ? null
                 : user.catalog().object(new ObjectName(subject.schema(), subject.table()));
         return table == null || user.owns(ObjectAddress.of(table)) || user.has(table, Privilege.SELECT);

@@ -184,6 +184,7 @@ public enum ErrorCode {
     NO_ACTIVE_HANDLER(1706, "0Z002", false),
     MISSING_RETURN(1707, "2F005", false),
     ASSIGNMENT_TO_CONSTANT(1708, "22005", false),
+    INVALID_CURSOR_DEFINITION(1709, "42P11", false),
 
     // Functions and procedures
     DUPLICATE_FUNCTION(1750, "42723", false),

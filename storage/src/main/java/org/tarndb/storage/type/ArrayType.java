@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** A one-dimensional array type. Subscripts start at 1, except in the vectors of the system catalogs. */
+/** A one-dimensional array type. Subscripts start at 1, except in the vectors of the system catalogs and in TG_ARGV. */
 final class ArrayType extends NestedType {
     /** A quoted or an unquoted element. Possessive quantifiers keep the matcher from recursing. */
     private static final Pattern ELEMENT = Pattern.compile(
@@ -112,11 +112,16 @@ final class ArrayType extends NestedType {
 
     @Override
     public String format(Object value, ZoneId zone) {
-        StringJoiner text = isVector ? new StringJoiner(" ") : new StringJoiner(",", "{", "}");
+        String bounds = isVector ? "[0:" + (elements(value).size() - 1) + "]=" : "";
+        StringJoiner text = isCatalogVector() ? new StringJoiner(" ") : new StringJoiner(",", bounds + "{", "}");
         for (Object item : elements(value)) {
             text.add(item == null ? "NULL" : quote(element.format(item, zone)));
         }
         return text.toString();
+    }
+
+    private boolean isCatalogVector() {
+        return isVector && element.kind().isInteger();
     }
 
     private static String quote(String text) {
@@ -176,12 +181,12 @@ final class ArrayType extends NestedType {
 
     @Override
     public String shortName() {
-        return isVector ? toString() : "_" + element.shortName();
+        return isCatalogVector() ? toString() : "_" + element.shortName();
     }
 
     @Override
     public String toString() {
-        return isVector ? element.shortName() + "vector" : element + "[]";
+        return isCatalogVector() ? element.shortName() + "vector" : element + "[]";
     }
 
     private static TarnException malformed(String text) {

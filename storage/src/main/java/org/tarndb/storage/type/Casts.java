@@ -65,6 +65,11 @@ public final class Casts {
         }
     }
 
+    /** Converts a value for storage in a variable, like {@link #assign(Object, SqlType, SqlType, String, ZoneId)}. */
+    public static @Nullable Object assign(@Nullable Object value, SqlType from, SqlType to, ZoneId zone) {
+        return apply(value, from, to, zone, false);
+    }
+
     private static @Nullable Object apply(
             @Nullable Object value, SqlType from, SqlType to, ZoneId zone, boolean truncate) {
         // A client can supply a CHAR(n) value that is not padded yet.

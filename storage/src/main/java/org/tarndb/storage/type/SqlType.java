@@ -48,6 +48,7 @@ public abstract class SqlType {
     public static final SqlType UUID = of(TypeKind.UUID);
     public static final SqlType JSON = of(TypeKind.JSON);
     public static final SqlType JSONB = of(TypeKind.JSONB);
+    public static final SqlType REFCURSOR = of(TypeKind.REFCURSOR);
     public static final SqlType UNKNOWN = of(TypeKind.UNKNOWN);
     /** A BIGINT that is limited to 32 bits without a sign. */
     public static final SqlType OID = of(TypeKind.BIGINT, Integer.SIZE, 0);
@@ -57,6 +58,9 @@ public abstract class SqlType {
 
     /** The type of the column lists in {@code pg_index}: an array that starts at subscript 0 and prints without braces. */
     public static final SqlType INT2VECTOR = ArrayType.vector(SMALLINT);
+
+    /** The type of {@code TG_ARGV}: an array that starts at subscript 0. */
+    public static final SqlType TEXT_VECTOR = ArrayType.vector(TEXT);
 
     /** The approximate heap size of a small object. */
     static final long OBJECT_BYTES = 24;
@@ -150,6 +154,7 @@ public abstract class SqlType {
             case INTERVAL -> new IntervalType(precision, scale);
             case UUID -> new UuidType();
             case OID_ALIAS -> new OidAliasType(OidAlias.values()[scale]);
+            case REFCURSOR -> new RefcursorType();
             case JSON -> new JsonType();
             case JSONB -> new JsonbType();
             case ENUM, ARRAY, ROW -> throw new IllegalArgumentException(kind + " is not a built-in scalar type");

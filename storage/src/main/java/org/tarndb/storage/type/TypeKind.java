@@ -42,6 +42,8 @@ public enum TypeKind {
     UUID("uuid", "uuid", OBJECT, 'U', 2950, 2951, 16),
     /** {@code String}: valid JSON text, as it was entered. */
     JSON("json", "json", OBJECT, 'U', 114, 199, -1),
+    /** {@code String}: the name of a cursor. */
+    REFCURSOR("refcursor", "refcursor", OBJECT, 'U', 1790, 2201, -1),
     /** {@link Json}. */
     JSONB("jsonb", "jsonb", OBJECT, 'U', 3802, 3807, -1),
     /** {@code Long}: one of the {@link EnumDef#keys()}. */

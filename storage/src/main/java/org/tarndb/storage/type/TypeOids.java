@@ -86,7 +86,7 @@ public final class TypeOids {
     }
 
     public static int of(SqlType type) {
-        boolean array = type.kind() == TypeKind.ARRAY && type.lowerBound() == 1;
+        boolean array = type.kind() == TypeKind.ARRAY && !type.equals(SqlType.INT2VECTOR);
         SqlType base = array ? type.element() : type;
         if (base.kind() == TypeKind.ENUM) {
             return (int) ofObject(base.enumDef().id()) + (array ? 1 : 0);
