@@ -1,17 +1,12 @@
 package org.tarndb.parser;
 
-import java.util.function.Supplier;
-import java.util.function.Function;
-import org.antlr.v4.runtime.Parser;
-import org.tarndb.parser.grammar.PlTokens;
-import org.tarndb.parser.grammar.PlParser;
-import org.tarndb.parser.build.ProgramBuilder;
-import org.tarndb.parser.ast.plpgsql.Program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.antlr.v4.runtime.BailErrorStrategy;
-import org.antlr.v4.runtime.CommonTokenStream;
+import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.RecognitionException;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.WritableToken;
@@ -19,14 +14,18 @@ import org.antlr.v4.runtime.atn.PredictionMode;
 import org.antlr.v4.runtime.misc.ParseCancellationException;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.plpgsql.Program;
 import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.build.AstBuilder;
+import org.tarndb.parser.build.ProgramBuilder;
 import org.tarndb.parser.build.SourceText;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.BoundedTokenStream;
 import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
+import org.tarndb.parser.grammar.PlParser;
+import org.tarndb.parser.grammar.PlTokens;
 import org.tarndb.parser.grammar.QueryParentheses;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
@@ -82,7 +81,8 @@ public final class SqlParser {
         List<Token> visible = visibleTokens(new SqlTokens(code), source);
         new SyntaxErrors(source, visible).checkTokens();
         PlParser parser = new PlParser(new BoundedTokenStream(PlTokens.convert(visible), poll));
-        ProgramBuilder builder = new ProgramBuilder(source, sql -> parse(sql, poll).statement());
+        ProgramBuilder builder =
+                new ProgramBuilder(source, sql -> parse(sql, poll).statement());
         return run(
                 parser,
                 () -> builder.program(parser.program()),

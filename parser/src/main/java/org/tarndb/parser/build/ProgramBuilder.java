@@ -58,7 +58,8 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
             String name = name(option.name(0)).text();
             String value = name(option.name(1)).text();
             if (!(name + " " + value)
-                    .matches("variable_conflict (error|use_variable|use_column)|print_strict_params o(n|ff)|option dump")) {
+                    .matches(
+                            "variable_conflict (error|use_variable|use_column)|print_strict_params o(n|ff)|option dump")) {
                 throw source.error(option, "unrecognized directive \"#" + name + " " + value + "\"", null);
             }
             options.put(name, value);
@@ -75,7 +76,9 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
                 statements(context.statements()),
                 context.handler().stream()
                         .map(handler -> new PlStatement.Handler(
-                                handler.errorCondition().stream().map(this::condition).toList(),
+                                handler.errorCondition().stream()
+                                        .map(this::condition)
+                                        .toList(),
                                 statements(handler.statements())))
                         .toList(),
                 source.position(context.BEGIN().getSymbol()));
@@ -229,7 +232,8 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
             }
         }
         Position position = source.position(context);
-        return new PlStatement.Assignment(new QualifiedName(name, position), selectors, expression(context.text()), position);
+        return new PlStatement.Assignment(
+                new QualifiedName(name, position), selectors, expression(context.text()), position);
     }
 
     @Override
@@ -313,7 +317,11 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
     @Override
     public PlStatement visitPerform(PlParser.PerformContext context) {
         return new PlStatement.Execute(
-                new Source(expression(context.text()), false, List.of()), true, List.of(), false, source.position(context));
+                new Source(expression(context.text()), false, List.of()),
+                true,
+                List.of(),
+                false,
+                source.position(context));
     }
 
     @Override
@@ -329,7 +337,10 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
                 ? text(context)
                 : text(first, first.getStartIndex(), into.getStart().getStartIndex() - 1)
                         + text(into).replaceAll("[^\n]", " ")
-                        + text(first, into.getStop().getStopIndex() + 1, context.getStop().getStopIndex());
+                        + text(
+                                first,
+                                into.getStop().getStopIndex() + 1,
+                                context.getStop().getStopIndex());
         return execute(new Source(sql("", text.stripTrailing(), context), false, List.of()), into, context);
     }
 
@@ -365,26 +376,29 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
     @Override
     public PlStatement visitFetch(PlParser.FetchContext context) {
         String text = context.direction() == null ? "next" : text(context.direction());
-        String word = context.direction() == null ? text : Identifier.fold(context.direction().getStart().getText());
+        String word = context.direction() == null
+                ? text
+                : Identifier.fold(context.direction().getStart().getText());
         String rest = text.substring(word.length()).strip();
-        Map.Entry<Direction, String> movement =
-                switch (word) {
-                    case "next" -> Map.entry(Direction.RELATIVE, "1 " + rest);
-                    case "prior" -> Map.entry(Direction.RELATIVE, "-1 " + rest);
-                    case "first" -> Map.entry(Direction.ABSOLUTE, "1 " + rest);
-                    case "last" -> Map.entry(Direction.ABSOLUTE, "-1 " + rest);
-                    case "absolute", "relative" -> Map.entry(Direction.valueOf(word.toUpperCase(Locale.ROOT)), rest);
-                    case "forward" -> rest.isEmpty() ? Map.entry(Direction.RELATIVE, "1") : Map.entry(Direction.FORWARD, rest);
-                    case "backward" -> rest.isEmpty() ? Map.entry(Direction.RELATIVE, "-1") : Map.entry(Direction.BACKWARD, rest);
-                    default -> Map.entry(Direction.FORWARD, text);
-                };
+        Map.Entry<Direction, String> movement = switch (word) {
+            case "next" -> Map.entry(Direction.RELATIVE, "1 " + rest);
+            case "prior" -> Map.entry(Direction.RELATIVE, "-1 " + rest);
+            case "first" -> Map.entry(Direction.ABSOLUTE, "1 " + rest);
+            case "last" -> Map.entry(Direction.ABSOLUTE, "-1 " + rest);
+            case "absolute", "relative" -> Map.entry(Direction.valueOf(word.toUpperCase(Locale.ROOT)), rest);
+            case "forward" -> rest.isEmpty() ? Map.entry(Direction.RELATIVE, "1") : Map.entry(Direction.FORWARD, rest);
+            case "backward" ->
+                rest.isEmpty() ? Map.entry(Direction.RELATIVE, "-1") : Map.entry(Direction.BACKWARD, rest);
+            default -> Map.entry(Direction.FORWARD, text);
+        };
         if ((context.FETCH() == null) != (context.into() == null)) {
             throw source.error(context, "FETCH requires INTO, and MOVE does not allow it", null);
         }
         if (context.FETCH() != null && movement.getKey().compareTo(Direction.FORWARD) >= 0) {
             throw ParseException.of("0A000", source.position(context), "FETCH statement cannot return multiple rows");
         }
-        String count = movement.getValue().equalsIgnoreCase("all") ? Long.toString(Long.MAX_VALUE) : movement.getValue();
+        String count =
+                movement.getValue().equalsIgnoreCase("all") ? Long.toString(Long.MAX_VALUE) : movement.getValue();
         return new PlStatement.Fetch(
                 name(context.name()),
                 movement.getKey(),
@@ -423,7 +437,9 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
     }
 
     private Source source(PlParser.@Nullable DynamicContext dynamic, ParserRuleContext query) {
-        return dynamic == null ? new Source(statement(query), false, List.of()) : dynamic(dynamic.argument(), dynamic.using());
+        return dynamic == null
+                ? new Source(statement(query), false, List.of())
+                : dynamic(dynamic.argument(), dynamic.using());
     }
 
     private Source dynamic(PlParser.ArgumentContext text, PlParser.@Nullable UsingContext using) {
@@ -447,7 +463,10 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
     }
 
     private static String text(ParserRuleContext context) {
-        return text(context.getStart(), context.getStart().getStartIndex(), context.getStop().getStopIndex());
+        return text(
+                context.getStart(),
+                context.getStart().getStartIndex(),
+                context.getStop().getStopIndex());
     }
 
     private static String text(Token any, int start, int stop) {
@@ -473,7 +492,8 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
         } catch (ParseException e) {
             Position start = source.position(context);
             int column = e.line() == 1 ? start.column() + Math.max(0, e.column() - 1 - prefix.length()) : e.column();
-            throw e.at(new Position(start.line() + e.line() - 1, column, start.offset() + e.offset() - prefix.length()));
+            throw e.at(
+                    new Position(start.line() + e.line() - 1, column, start.offset() + e.offset() - prefix.length()));
         }
     }
 

@@ -54,7 +54,11 @@ public final class PlTokens {
             int start = token.getStartIndex() + (i > 0 && startsRange(sql.get(i - 1), token) ? 1 : 0);
             int stop = token.getStopIndex() - (startsRange(token, next) ? 1 : 0);
             if (start <= stop) {
-                previous = type(token, previous, i == 0 ? Token.INVALID_TYPE : sql.get(i - 1).getType(), next);
+                previous = type(
+                        token,
+                        previous,
+                        i == 0 ? Token.INVALID_TYPE : sql.get(i - 1).getType(),
+                        next);
                 tokens.add(copy(token, previous, start, stop));
             }
             if (startsRange(token, next)) {
@@ -83,22 +87,25 @@ public final class PlTokens {
     private static int type(Token token, int previous, int previousInSql, Token next) {
         int sqlType = token.getType();
         if (!isWord(token)) {
-            return sqlType == TarnLexer.STRING ? PlParser.STRING : SYMBOLS.getOrDefault(token.getText(), PlParser.OTHER);
+            return sqlType == TarnLexer.STRING
+                    ? PlParser.STRING
+                    : SYMBOLS.getOrDefault(token.getText(), PlParser.OTHER);
         }
         int type = previous == PlParser.DOT
                 ? PlParser.WORD
                 : KEYWORDS.getOrDefault(token.getText().toUpperCase(Locale.ROOT), PlParser.WORD);
         boolean startsStatement = BEFORE_STATEMENT.contains(previous);
-        if (startsStatement && AFTER_TARGET.contains(next.getText()) && (type == PlParser.WORD || type >= PlParser.ALIAS)) {
+        if (startsStatement
+                && AFTER_TARGET.contains(next.getText())
+                && (type == PlParser.WORD || type >= PlParser.ALIAS)) {
             return PlParser.TARGET;
         }
-        boolean belongsToSql =
-                switch (sqlType) {
-                    case TarnLexer.INTO -> previousInSql == TarnLexer.INSERT || previousInSql == TarnLexer.MERGE;
-                    case TarnLexer.EXECUTE -> !startsStatement && !BEFORE_DYNAMIC_QUERY.contains(previous);
-                    case TarnLexer.SELECT, TarnLexer.VALUES -> next.getType() == TarnLexer.LPAREN;
-                    default -> false;
-                };
+        boolean belongsToSql = switch (sqlType) {
+            case TarnLexer.INTO -> previousInSql == TarnLexer.INSERT || previousInSql == TarnLexer.MERGE;
+            case TarnLexer.EXECUTE -> !startsStatement && !BEFORE_DYNAMIC_QUERY.contains(previous);
+            case TarnLexer.SELECT, TarnLexer.VALUES -> next.getType() == TarnLexer.LPAREN;
+            default -> false;
+        };
         return belongsToSql ? PlParser.OTHER : type;
     }
 

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,7 @@ public final class BindContext {
     /** The context of the statement into which this one's function body is inlined, or this context. */
     private BindContext root = this;
 
+    private final Set<RoutineDef.Volatility> called = EnumSet.noneOf(RoutineDef.Volatility.class);
     private int inlinedBodies;
     private List<Long> inlining = List.of();
     private int sideEffects;
@@ -256,7 +258,13 @@ public final class BindContext {
     /** Records a call that runs nested statements. They may write even below a stable function, so it is not lazy. */
     public void recordCall(Routine routine) {
         sideEffects += routine.isReadOnly() ? 0 : 1;
+        root.called.add(routine.definition().volatility());
         stateful = true;
+    }
+
+    /** Returns whether the statement calls a stored function of some volatility that has not been inlined. */
+    public boolean calls(RoutineDef.Volatility volatility) {
+        return called.contains(volatility);
     }
 
     /** Binds the body of a function in a context of its own. Returns null if the function must be called instead. */

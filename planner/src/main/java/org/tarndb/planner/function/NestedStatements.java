@@ -1,10 +1,15 @@
 package org.tarndb.planner.function;
 
+import java.util.Deque;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.TarnException;
 
@@ -68,5 +73,56 @@ public interface NestedStatements {
      *
      * @param handler receives the action's error afterwards, but no error that concerns the calling statement's rows
      */
-    void atomically(Runnable action, Consumer<TarnException> handler);
+    default void atomically(Runnable action, Consumer<TarnException> handler) {
+        atomically(action, false, handler);
+    }
+
+    /** Runs an action like {@link #atomically(Runnable, Consumer)}. A read-only one needs no transaction. */
+    void atomically(Runnable action, boolean readOnly, Consumer<TarnException> handler);
+
+    /** Runs an action during which {@link #endTransaction} fails. */
+    <T> T withoutTransactionControl(Supplier<T> action);
+
+    /** Returns the position of the argument for each output parameter of a CALL, or -1 for an omitted argument. */
+    List<Integer> outputArguments(PreparedSql call);
+
+    /**
+     * Starts a query as a cursor of the session, and returns the name of the cursor.
+     *
+     * @param name the name, or null to generate one
+     * @param scroll whether the cursor keeps the fetched rows, so that it can move backward
+     */
+    String openCursor(@Nullable String name, PreparedSql query, Parameters values, boolean readOnly, boolean scroll);
+
+    /** Looks up a cursor of the session. Throws UNDEFINED_CURSOR. */
+    Cursor cursor(String name);
+
+    /** Returns the session's running PL/pgSQL routines, innermost first. Modifiable. */
+    Deque<Activation> activations();
+
+    /** An open cursor. Row 0 precedes the first row, and another such position follows the last. */
+    interface Cursor {
+        List<ResultColumn> columns();
+
+        long position();
+
+        /** Moves to a row and returns it, or stops at either end and returns null. Throws OBJECT_NOT_IN_STATE. */
+        @Nullable
+        Rows moveTo(long row);
+
+        /** Returns a view that moves the cursor forward. Closing it leaves the cursor open. */
+        Rows remainingRows();
+
+        /** Closes the cursor unless it is already closed. */
+        void close();
+    }
+
+    /** A running routine. */
+    interface Activation {
+        /** Returns the lines that the routine adds to the context of an error. */
+        String describe();
+
+        /** Reads the remaining rows of the running loops, which outlast the transaction. */
+        void beforeTransactionEnd();
+    }
 }

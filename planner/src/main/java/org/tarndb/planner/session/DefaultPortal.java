@@ -9,12 +9,14 @@ import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.RowBuffer;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 
 /** The implementation of {@link Portal}, created by DECLARE or by the protocol's Bind message. */
 final class DefaultPortal implements Portal {
@@ -39,6 +41,14 @@ final class DefaultPortal implements Portal {
     private boolean failed;
     private @Nullable Rows rows;
     private long updateCount;
+
+    /** The rows that have been read so far, if the portal can move backward. */
+    private @Nullable RowBuffer history;
+
+    private long rowsRead;
+
+    /** The number of the current row. It exceeds {@link #rowsRead} after the last row. */
+    private long position;
 
     DefaultPortal(
             DefaultNamedStatement statement,
@@ -85,7 +95,8 @@ final class DefaultPortal implements Portal {
         long bytes = QUERY_BYTES;
         for (int i = 0; i < parameters.count(); i++) {
             Object value = parameters.value(i);
-            bytes += value == null
+            boolean isTable = value instanceof Iterable && SqlType.UNKNOWN.equals(parameters.type(i));
+            bytes += value == null || isTable
                     ? 0
                     : Objects.requireNonNull(parameters.type(i)).heapBytes(value);
         }
@@ -123,6 +134,13 @@ final class DefaultPortal implements Portal {
                         && !prepared.session().transaction().commitsEachStatement());
     }
 
+    /** Starts the portal with the result of a routine's query. It can move backward if it has a buffer. */
+    void start(Rows result, @Nullable RowBuffer buffer) {
+        skip(statement.command());
+        rows = result;
+        history = buffer;
+    }
+
     /** Completes the portal with a command tag, without executing its statement. */
     void skip(String tag) {
         started = true;
@@ -141,17 +159,47 @@ final class DefaultPortal implements Portal {
 
     @Override
     public @Nullable Rows nextRow() {
+        if (history != null && position < rowsRead) {
+            history.moveTo(position++);
+            return history;
+        }
         if (rows != null) {
             failed = true;
             if (rows.isStreaming() || !isCommand()) {
                 cancellation.throwIfCancelled();
             }
-            if (!advance(rows)) {
-                close();
+            if (advance(rows)) {
+                rowsRead++;
+                if (history != null) {
+                    history.add(rows.toArray());
+                }
+            } else {
+                closeRows();
             }
             failed = false;
         }
+        position = rows == null ? rowsRead + 1 : rowsRead;
         return rows;
+    }
+
+    long position() {
+        return position;
+    }
+
+    /** See {@link NestedStatements.Cursor#moveTo}. */
+    @Nullable
+    Rows moveTo(long row) {
+        run(true);
+        if (history != null) {
+            position = row <= 0 ? 0 : Math.min(row - 1, rowsRead);
+        } else if (row <= position && position > 0) {
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "cursor can only scan forward");
+        }
+        Rows current = null;
+        while (position < row && (current = nextRow()) != null) {
+            cancellation.throwIfCancelled();
+        }
+        return current;
     }
 
     /** Returns whether the statement is a command, such as BACKUP, which a late cancel request cannot undo. */
@@ -180,13 +228,12 @@ final class DefaultPortal implements Portal {
 
     /** Returns a view of the remaining rows. Closing it leaves the portal open. */
     Rows remainingRows() {
-        if (rows == null) {
-            return new ListRows(statement.columns(), List.of());
-        }
-        return new ForwardingRows(rows) {
+        return new ForwardingRows(rows == null ? new ListRows(statement.columns(), List.of()) : rows) {
             @Override
             public boolean next() {
-                return nextRow() != null;
+                Rows current = nextRow();
+                source = current == null ? source : current;
+                return current != null;
             }
 
             @Override
@@ -195,6 +242,13 @@ final class DefaultPortal implements Portal {
     }
 
     void close() {
+        try (Rows fetched = history) {
+            history = null;
+            closeRows();
+        }
+    }
+
+    private void closeRows() {
         try (Rows open = rows) {
             rows = null;
         }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.command.SqlLanguage;
+import org.tarndb.planner.command.plpgsql.PlPgSql;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.ColumnRef;
@@ -67,7 +68,8 @@ final class RoutineCalls {
     static RoutineLanguage language(String name) {
         return switch (name) {
             case RoutineDef.SQL -> new SqlLanguage();
-            case "plpgsql", "c", "internal" ->
+            case "plpgsql" -> new PlPgSql();
+            case "c", "internal" ->
                 throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "language \"" + name + "\" is not supported");
             default ->
                 throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "language \"" + name + "\" does not exist")

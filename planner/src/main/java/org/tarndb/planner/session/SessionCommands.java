@@ -232,7 +232,7 @@ final class SessionCommands {
     }
 
     /** Prevents cycles, which the protocol could create by naming an EXECUTE or FETCH. */
-    private static void requireNotNested(DefaultNamedStatement statement) {
+    static void requireNotNested(DefaultNamedStatement statement) {
         if (statement.syntax() instanceof SessionStatement || statement.syntax() instanceof Copy) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "EXECUTE or FETCH of this utility statement is not supported");

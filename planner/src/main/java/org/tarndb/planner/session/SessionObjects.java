@@ -27,6 +27,7 @@ final class SessionObjects {
     private final IdentityHashMap<Object, Footprint> reservations = new IdentityHashMap<>();
     private long namedBytes;
     private long lastPortalNumber;
+    private long lastGeneratedName;
 
     SessionObjects(RetainedMemory.Account retained) {
         this.retained = retained;
@@ -86,6 +87,19 @@ final class SessionObjects {
             throw new TarnException(ErrorCode.UNDEFINED_CURSOR, "cursor \"" + name + "\" does not exist");
         }
         return portal;
+    }
+
+    boolean isOpen(String name, DefaultPortal portal) {
+        return portals.get(name) == portal;
+    }
+
+    /** Returns an unused name for a cursor that a routine opens. */
+    String newPortalName() {
+        String name;
+        do {
+            name = "<unnamed portal " + ++lastGeneratedName + ">";
+        } while (portals.containsKey(name));
+        return name;
     }
 
     void closePortal(String name) {

@@ -2,8 +2,13 @@ package org.tarndb.planner.session;
 
 import java.io.Reader;
 import java.io.Writer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,6 +47,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.StatementBody;
@@ -109,6 +115,14 @@ final class StatementExecutor {
     private boolean ownsTransaction;
 
     private int subtransactions;
+
+    /** The number of nested statements and subtransactions so far that may have written. */
+    private long joins;
+
+    private final Deque<NestedStatements.Activation> activations = new ArrayDeque<>();
+
+    /** The cursors that read-only functions have opened outside a transaction. */
+    private final Set<String> statementCursors = new HashSet<>();
     /** The action that undoes the nested statements of an outermost query or command if it fails. */
     private @Nullable Runnable undoNested;
 
@@ -294,6 +308,10 @@ final class StatementExecutor {
         Runnable undo = undoNested;
         outermost = null;
         undoNested = null;
+        if (!statementCursors.isEmpty()) {
+            statementCursors.forEach(session.objects()::closePortal);
+            statementCursors.clear();
+        }
         if (autoCommitSuspended) {
             autoCommitSuspended = false;
             session.endScript(false);
@@ -646,6 +664,22 @@ final class StatementExecutor {
         };
     }
 
+    /** Returns an action like {@link #undoPoint} that fails if a volatile statement has run. */
+    private Runnable readOnlyUndoPoint() {
+        long joinsBefore = joins;
+        long lastPortal = session.objects().lastPortalNumber();
+        SessionSettings.Snapshot settingsBefore = settings.snapshot();
+        return () -> {
+            if (joins != joinsBefore) {
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "a non-volatile function cannot undo the statements of a volatile one");
+            }
+            session.objects().closePortalsAfter(lastPortal);
+            settings.rollbackTo(settingsBefore);
+        };
+    }
+
     private final class Nested implements NestedStatements {
         private final StatementContext caller;
 
@@ -698,6 +732,7 @@ final class StatementExecutor {
                                         : "Only CALL and DO can end a transaction, and only outside a transaction block.");
             }
             suspendAutoCommit(caller);
+            activations.forEach(Activation::beforeTransactionEnd);
             IsolationLevel isolation = transaction.isolation();
             boolean readOnly = transaction.readOnly();
             int outerCalls = calls;
@@ -739,7 +774,15 @@ final class StatementExecutor {
         }
 
         private Result call(Supplier<DefaultPreparedSql> statement, Parameters values, Mode mode, long limit) {
-            Cancellation cancellation = caller.cancellation();
+            return call(statement, values, mode, limit, caller.cancellation());
+        }
+
+        private Result call(
+                Supplier<DefaultPreparedSql> statement,
+                Parameters values,
+                Mode mode,
+                long limit,
+                Cancellation cancellation) {
             cancellation.throwIfCancelled();
             calls++;
             try {
@@ -755,9 +798,69 @@ final class StatementExecutor {
         }
 
         @Override
-        public void atomically(Runnable action, Consumer<TarnException> handler) {
-            joinTransaction();
-            Runnable undo = undoPoint();
+        public <T> T withoutTransactionControl(Supplier<T> action) {
+            return session.routines().runAs(null, Map.of(), action);
+        }
+
+        @Override
+        public List<Integer> outputArguments(PreparedSql call) {
+            DefaultPreparedSql prepared = (DefaultPreparedSql) call;
+            if (prepared.isStale()) {
+                prepared.replan(caller.cancellation());
+            }
+            return ((CallPlan) prepared.planned().plan()).outputArguments();
+        }
+
+        @Override
+        public String openCursor(
+                @Nullable String name, PreparedSql query, Parameters values, boolean readOnly, boolean scroll) {
+            if (!readOnly) {
+                joinTransaction();
+            }
+            DefaultPreparedSql prepared = (DefaultPreparedSql) query;
+            DefaultPortal portal = new DefaultPortal(
+                    new DefaultNamedStatement(prepared, List.of(), new int[0]),
+                    values,
+                    column -> false,
+                    session.newCancellation());
+            String key = name == null || name.isEmpty() ? session.objects().newPortalName() : name;
+            session.objects().add(key, portal);
+            try (Cancellation.Registration link = portal.cancellation().follow(caller.cancellation())) {
+                Rows rows = Objects.requireNonNull(
+                        call(() -> prepared, values, readOnly ? Mode.READ_ONLY : Mode.CURSOR, 0, portal.cancellation())
+                                .rows());
+                portal.start(rows, scroll ? session.newBuffer(rows.columns()) : null);
+                if (!Objects.requireNonNull(prepared.parsed().variables())
+                        .tables()
+                        .isEmpty()) {
+                    portal.buffer(rest -> session.materialize(rest, 0)); // Transition tables end with their trigger.
+                }
+            } catch (RuntimeException e) {
+                session.objects().closePortal(key);
+                throw e;
+            }
+            if (transaction.commitsEachStatement()) {
+                statementCursors.add(key);
+            }
+            return key;
+        }
+
+        @Override
+        public Cursor cursor(String name) {
+            return new PortalCursor(session.objects(), name, session.objects().portal(name), caller.cancellation());
+        }
+
+        @Override
+        public Deque<Activation> activations() {
+            return activations;
+        }
+
+        @Override
+        public void atomically(Runnable action, boolean readOnly, Consumer<TarnException> handler) {
+            if (!readOnly) {
+                joinTransaction();
+            }
+            Runnable undo = readOnly ? readOnlyUndoPoint() : undoPoint();
             TarnException error;
             subtransactions++;
             try {
@@ -773,6 +876,7 @@ final class StatementExecutor {
         }
 
         private void joinTransaction() {
+            joins++;
             if (outermost == null && (caller.isInReadOnlyCall() || transaction.commitsEachStatement())) {
                 // The query is streaming, so it could neither commit the changes nor undo them.
                 throw new TarnException(

@@ -87,7 +87,6 @@ import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.planner.command.CommandPlanner;
-import org.tarndb.planner.command.DoBlockCompiler;
 import org.tarndb.planner.command.LockTablesPlan;
 import org.tarndb.planner.command.ddl.AlterTablePlan;
 import org.tarndb.planner.command.ddl.CompositeTypeHandler;
@@ -107,6 +106,7 @@ import org.tarndb.planner.command.ddl.TableCommands;
 import org.tarndb.planner.command.ddl.TriggerCommands;
 import org.tarndb.planner.command.ddl.TypeHandler;
 import org.tarndb.planner.command.ddl.UserCommands;
+import org.tarndb.planner.command.plpgsql.PlPgSql;
 import org.tarndb.planner.command.snapshot.AlterPublicationPlan;
 import org.tarndb.planner.command.snapshot.BackupPlanner;
 import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
@@ -180,7 +180,7 @@ final class StatementTable {
         Rule<Explain> explained = (rules, node) -> authorize(node.statement(), rules);
         define(Explain.class, "EXPLAIN", explained, StatementPlanner::explain);
         define(ShowCatalog.class, "SELECT", StatementRules::show, StatementPlanner::show);
-        define(DoBlock.class, "DO", CHECKED_WHEN_RUN, plan(DoBlockCompiler::compile));
+        define(DoBlock.class, "DO", CHECKED_WHEN_RUN, plan(PlPgSql::plan));
     }
 
     private static void transactions() {

@@ -30,9 +30,14 @@ public final class TarnException extends RuntimeException {
 
     /** The table and the column or constraint that a constraint violation concerns. A domain has no table. */
     public record Subject(
-            @Nullable String schema, @Nullable String table, @Nullable String column, @Nullable String constraint, @Nullable String dataType)
+            @Nullable String schema,
+            @Nullable String table,
+            @Nullable String column,
+            @Nullable String constraint,
+            @Nullable String dataType)
             implements Serializable {
-        public Subject(@Nullable String schema, @Nullable String table, @Nullable String column, @Nullable String constraint) {
+        public Subject(
+                @Nullable String schema, @Nullable String table, @Nullable String column, @Nullable String constraint) {
             this(schema, table, column, constraint, null);
         }
     }

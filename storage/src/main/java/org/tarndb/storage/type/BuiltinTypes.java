@@ -93,7 +93,12 @@ public final class BuiltinTypes {
 
     /** Returns the scalar types that a column can have, without modifiers. */
     public static List<SqlType> all() {
-        return KINDS.values().stream().distinct().sorted().map(SqlType::of).toList();
+        return KINDS.values().stream()
+                .distinct()
+                .sorted()
+                .map(SqlType::of)
+                .filter(type -> !type.isPseudoType())
+                .toList();
     }
 
     /** Parses a type as {@link SqlType#toString} prints it, ignoring case. Otherwise behaves like {@link #find}. */

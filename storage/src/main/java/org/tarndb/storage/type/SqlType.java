@@ -273,6 +273,7 @@ public abstract class SqlType {
     public final boolean isPseudoType() {
         return (baseType().kind == TypeKind.ROW && baseType().compositeDef() == null)
                 || baseType().kind == TypeKind.UNKNOWN
+                || baseType().kind == TypeKind.REFCURSOR
                 || baseType().kind == TypeKind.OID_ALIAS;
     }
 

@@ -65,7 +65,7 @@ public final class TypeOids {
         ENTRIES.add(entry);
         BY_TYPE.putIfAbsent(entry.type, entry);
         SqlType type = entry.type.kind() == TypeKind.OID_ALIAS ? SqlType.TEXT : entry.type;
-        if (entry.arrayOid != 0 && !type.isPseudoType()) {
+        if (entry.arrayOid != 0 && (!type.isPseudoType() || type.kind() == TypeKind.REFCURSOR)) {
             BY_OID.put(entry.oid, type);
             BY_OID.put(entry.arrayOid, SqlType.array(type));
         }

@@ -154,7 +154,8 @@ public final class MessageWriter {
             field('s', subject.schema())
                     .field('t', subject.table())
                     .field('c', subject.column())
-                    .field('d', subject.dataType()).field('n', subject.constraint());
+                    .field('d', subject.dataType())
+                    .field('n', subject.constraint());
         }
         // Clients prepare the statement again when they see the name of this PostgreSQL function.
         field('R', error.code() == ErrorCode.RESULT_TYPE_CHANGED ? "RevalidateCachedQuery" : null)

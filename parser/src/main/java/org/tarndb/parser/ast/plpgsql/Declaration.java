@@ -20,8 +20,12 @@ public sealed interface Declaration {
 
     /** A variable, or a parameter of a cursor. */
     record Variable(
-            Identifier name, TypeName type, TypeSource source, boolean constant, boolean notNull, @Nullable Sql value)
-            implements Declaration {}
+            Identifier name,
+            TypeName type,
+            TypeSource source,
+            boolean constant,
+            boolean notNull,
+            @Nullable Sql value) implements Declaration {}
 
     /** {@code name ALIAS FOR target}. */
     record Alias(Identifier name, QualifiedName target) implements Declaration {}

@@ -1,7 +1,7 @@
 package org.tarndb.parser.ast.plpgsql;
 
-import java.util.Locale;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -35,7 +35,9 @@ public sealed interface PlStatement extends Node {
         } else if (this instanceof Assignment || this instanceof Block) {
             return this instanceof Block ? "statement block" : "assignment";
         }
-        return this instanceof ReturnQuery ? "RETURN QUERY" : getClass().getSimpleName().toUpperCase(Locale.ROOT);
+        return this instanceof ReturnQuery
+                ? "RETURN QUERY"
+                : getClass().getSimpleName().toUpperCase(Locale.ROOT);
     }
 
     private static boolean isCall(Execute node) {
@@ -68,7 +70,11 @@ public sealed interface PlStatement extends Node {
             implements PlStatement {}
 
     /** A field, a subscript or a slice in the target of an assignment. */
-    record Selector(@Nullable Identifier field, @Nullable Sql lower, @Nullable Sql upper, boolean slice) {}
+    record Selector(
+            @Nullable Identifier field,
+            @Nullable Sql lower,
+            @Nullable Sql upper,
+            boolean slice) {}
 
     /** IF or CASE. */
     record Conditional(
@@ -93,7 +99,12 @@ public sealed interface PlStatement extends Node {
     record While(Sql condition) implements Header {}
 
     /** {@code FOR name IN [REVERSE] first .. last [BY step]}. */
-    record ForRange(String name, boolean reverse, Sql first, Sql last, @Nullable Sql step) implements Header {}
+    record ForRange(
+            String name,
+            boolean reverse,
+            Sql first,
+            Sql last,
+            @Nullable Sql step) implements Header {}
 
     /** {@code FOR targets IN query}. */
     record ForQuery(List<QualifiedName> targets, Source query) implements Header {}
@@ -108,8 +119,11 @@ public sealed interface PlStatement extends Node {
     record Source(Sql sql, boolean dynamic, List<Sql> using) {}
 
     /** EXIT or CONTINUE. */
-    record Jump(boolean exit, @Nullable Identifier label, @Nullable Sql condition, Position position)
-            implements PlStatement {}
+    record Jump(
+            boolean exit,
+            @Nullable Identifier label,
+            @Nullable Sql condition,
+            Position position) implements PlStatement {}
 
     /** RETURN or RETURN NEXT. */
     record Return(boolean next, @Nullable Sql value, Position position) implements PlStatement {}
@@ -140,8 +154,11 @@ public sealed interface PlStatement extends Node {
 
     /** OPEN. A bound cursor has arguments, and any other has a query. */
     record Open(
-            Identifier cursor, List<Argument> arguments, boolean noScroll, @Nullable Source query, Position position)
-            implements PlStatement {}
+            Identifier cursor,
+            List<Argument> arguments,
+            boolean noScroll,
+            @Nullable Source query,
+            Position position) implements PlStatement {}
 
     /** An argument of a cursor. */
     record Argument(@Nullable Identifier name, Sql value) {}

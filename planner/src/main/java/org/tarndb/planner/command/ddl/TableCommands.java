@@ -181,7 +181,9 @@ public final class TableCommands {
             }
             SqlType type = result.type();
             if (statement instanceof CreateTableAs
-                    && (type.baseType().kind() == TypeKind.OID_ALIAS || type.lowerBound() == 0)) {
+                    && (type.baseType().kind() == TypeKind.OID_ALIAS
+                            || type.baseType().kind() == TypeKind.REFCURSOR
+                            || type.lowerBound() == 0)) {
                 throw StatementErrors.unsupported("a column of type " + type, statement)
                         .withHint("Cast the value to text.");
             }

@@ -1,0 +1,615 @@
+package org.tarndb.planner.command.plpgsql;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.plpgsql.Declaration;
+import org.tarndb.parser.ast.plpgsql.PlStatement;
+import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.TypeNames;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.function.NestedStatements;
+import org.tarndb.planner.function.Routine;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
+
+/** The compiler from the syntax tree of PL/pgSQL to {@link Step}s. It handles blocks, control flow and results. */
+final class Compiler {
+    /** The routine, or null for a DO block. */
+    private final @Nullable Routine routine;
+
+    private final List<Variable> outputs;
+    private final boolean returnsSet;
+    private final boolean returnsNothing;
+
+    Compiler(@Nullable Routine routine, List<Variable> outputs) {
+        this.routine = routine;
+        this.outputs = outputs;
+        this.returnsSet = routine != null && routine.definition().returnsSet();
+        this.returnsNothing = routine == null
+                || routine.definition().returnsVoid()
+                || routine.definition().procedure();
+    }
+
+    /** Compiles the outermost block, which leaves the result in the frame. */
+    Step body(PlStatement.Block node, BlockScope scope) {
+        Step block = block(node, scope);
+        return Step.of(frame -> {
+            if (block.run(frame) != Step.Jump.RETURN && !returnsSet && !returnsNothing && outputs.isEmpty()) {
+                frame.location = "at its end";
+                throw new TarnException(ErrorCode.MISSING_RETURN, "control reached end of function without RETURN");
+            }
+            if (!outputs.isEmpty() && !returnsSet) {
+                frame.result = outputs(frame);
+            }
+        });
+    }
+
+    // Blocks
+
+    private Step block(PlStatement.Block node, BlockScope outer) {
+        BlockScope scope = outer.nested(node.label(), false);
+        List<Consumer<Frame>> initializers = new ArrayList<>();
+        for (Declaration declaration : node.declarations()) {
+            initializers.add(declare(declaration, scope));
+        }
+        Step statements = statements(node.body(), scope);
+        Step body = node.handlers().isEmpty() ? statements : handlers(statements, node.handlers(), scope);
+        return frame -> {
+            for (int i = 0; i < initializers.size(); i++) {
+                initializers.get(i).accept(frame);
+            }
+            Step.Jump jump = body.run(frame);
+            return jump == scope.exit ? null : jump;
+        };
+    }
+
+    /** Adds a name to a scope, and returns the action that initializes the variable. */
+    private static Consumer<Frame> declare(Declaration node, BlockScope scope) {
+        scope.requireUndeclared(node.name());
+        String name = node.name().text();
+        if (node instanceof Declaration.Alias alias) {
+            Fragment.Reference target = scope.find(alias.target().texts());
+            if (target == null || target.field != null) {
+                throw errorAt(
+                        alias.target(),
+                        ErrorCode.UNDEFINED_OBJECT,
+                        "variable \"" + alias.target() + "\" does not exist");
+            }
+            scope.alias(name, target.variable);
+            return frame -> {};
+        }
+        if (node instanceof Declaration.Cursor cursor) {
+            BlockScope inner = scope.nested(name, false);
+            List<Variable> parameters = new ArrayList<>();
+            for (Declaration.Variable parameter : cursor.parameters()) {
+                inner.requireUndeclared(parameter.name());
+                parameters.add(inner.declare(parameter.name().text(), typeOf(parameter, scope), false, null));
+            }
+            Variable variable = scope.declare(
+                    name,
+                    new ColumnDef(name, SqlType.REFCURSOR, true, null),
+                    false,
+                    new Variable.BoundCursor(parameters, inner.fragment(cursor.query()), cursor.noScroll()));
+            return frame -> frame.set(variable.slot(), null, SqlType.REFCURSOR);
+        }
+        Declaration.Variable declared = (Declaration.Variable) node;
+        if (declared.notNull() && declared.value() == null) {
+            throw errorAt(
+                    node.name(),
+                    ErrorCode.NULL_VALUE_NOT_ALLOWED,
+                    "variable \"" + name + "\" must have a default value, since it is declared NOT NULL");
+        }
+        ColumnDef type = typeOf(declared, scope);
+        Fragment value = declared.value() == null ? null : scope.fragment(declared.value());
+        Variable variable = scope.declare(
+                name, type == null ? null : type.withNullable(!declared.notNull()), declared.constant(), null);
+        if (value != null) {
+            value.assignedTo(variable.type());
+        }
+        String location =
+                "line " + node.name().position().line() + " during statement block local variable initialization";
+        return frame -> {
+            frame.location = location;
+            Object initial = value == null ? null : value.evaluate(frame);
+            variable.assign(frame, initial, value == null ? SqlType.UNKNOWN : frame.lastType);
+        };
+    }
+
+    /** Returns the type of a variable, or null for a record. */
+    private static @Nullable ColumnDef typeOf(Declaration.Variable node, BlockScope scope) {
+        TypeName type = node.type();
+        NameResolver names = scope.unit().names();
+        if (node.source() == Declaration.TypeSource.NAME) {
+            if (PseudoType.find(type.builtinName()) == null) {
+                return TypeNames.declare(type, names);
+            }
+            if (!type.builtinName().equals("record") || type.array()) {
+                throw errorAt(
+                        type,
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "variable \"" + node.name() + "\" has pseudo-type " + type.name());
+            }
+            return null;
+        }
+        ColumnDef copied = node.source() == Declaration.TypeSource.TYPE
+                ? typeOf(type.name(), scope)
+                : new ColumnDef("", relation(type.name(), names).rowType(), true, null);
+        if (copied == null || !type.array() || copied.type().kind() == TypeKind.ARRAY) {
+            return copied;
+        }
+        DomainDef.Use domain = copied.domain();
+        return copied.withType(SqlType.array(copied.type()))
+                .withDomain(domain == null ? null : new DomainDef.Use(domain.definition(), true));
+    }
+
+    private static @Nullable ColumnDef typeOf(QualifiedName name, BlockScope scope) {
+        Fragment.Reference found = scope.find(name.texts());
+        if (found != null) {
+            Converter type = found.variable.type();
+            SqlType row = scope.unit().slots().get(found.variable.slot());
+            int field = found.field == null ? -1 : Converter.fieldIndex(row, found.field);
+            if (found.field == null || field >= 0) {
+                return field >= 0
+                        ? Converter.declare(row.fields().get(field))
+                        : type == null ? null : type.declaration();
+            }
+        }
+        QualifiedName table = name.qualifier();
+        if (table == null) {
+            throw errorAt(name, ErrorCode.UNDEFINED_OBJECT, "variable \"" + name + "\" does not exist");
+        }
+        SchemaObject relation = relation(table, scope.unit().names());
+        ColumnDef column = relation.columns().get(NameResolver.requireColumn(relation, name.last()));
+        return new ColumnDef("", column.type(), true, null).withDomain(column.domain());
+    }
+
+    private static SchemaObject relation(QualifiedName name, NameResolver names) {
+        SchemaObject relation = names.find(name);
+        if (relation == null || !relation.hasRowType()) {
+            throw names.undefined(name, ObjectKind.TABLE);
+        }
+        return relation;
+    }
+
+    private Step handlers(Step body, List<PlStatement.Handler> nodes, BlockScope outer) {
+        BlockScope scope = outer.nested(null, false);
+        Variable state = scope.declare("sqlstate", SqlType.TEXT, true);
+        Variable message = scope.declare("sqlerrm", SqlType.TEXT, true);
+        List<Predicate<TarnException>> conditions = nodes.stream()
+                .map(node -> Conditions.matcher(node.conditions()))
+                .toList();
+        List<Step> handlers =
+                nodes.stream().map(node -> statements(node.body(), scope)).toList();
+        return frame -> {
+            Step.@Nullable Jump[] jump = new Step.@Nullable Jump[1];
+            frame.statements()
+                    .atomically(() -> jump[0] = body.run(frame), scope.unit().readOnly(), error -> {
+                        int index = IntStream.range(0, handlers.size())
+                                .filter(i -> conditions.get(i).test(error))
+                                .findFirst()
+                                .orElseThrow(() -> error);
+                        Frame.Caught enclosing = frame.caught;
+                        frame.caught = new Frame.Caught(error, frame.location, frame.sql);
+                        frame.sql = null;
+                        try {
+                            frame.set(state.slot(), error.sqlState(), SqlType.TEXT);
+                            frame.set(message.slot(), error.primaryMessage(), SqlType.TEXT);
+                            jump[0] = handlers.get(index).run(frame);
+                        } finally {
+                            frame.caught = enclosing;
+                        }
+                    });
+            return jump[0];
+        };
+    }
+
+    private Step statements(List<PlStatement> nodes, BlockScope scope) {
+        Step[] steps = new Step[nodes.size()];
+        String[] locations = new String[nodes.size()];
+        for (int i = 0; i < steps.length; i++) {
+            steps[i] = statement(nodes.get(i), scope);
+            locations[i] = location(nodes.get(i));
+        }
+        return frame -> {
+            for (int i = 0; i < steps.length; i++) {
+                frame.location = locations[i];
+                Step.Jump jump = steps[i].run(frame);
+                if (jump != null) {
+                    return jump;
+                }
+            }
+            return null;
+        };
+    }
+
+    private static String location(PlStatement node) {
+        return "line " + node.position().line() + " at " + node.keyword();
+    }
+
+    private Step statement(PlStatement node, BlockScope scope) {
+        if (node instanceof PlStatement.Block block) {
+            return block(block, scope);
+        } else if (node instanceof PlStatement.Assignment assignment) {
+            return assignment(assignment, scope);
+        } else if (node instanceof PlStatement.Conditional conditional) {
+            return conditional(conditional, scope);
+        } else if (node instanceof PlStatement.Loop loop) {
+            return loop(loop, scope);
+        } else if (node instanceof PlStatement.Jump jump) {
+            Step.Jump destination = scope.destination(jump);
+            Predicate<Frame> condition = jump.condition() == null ? frame -> true : scope.condition(jump.condition());
+            return frame -> condition.test(frame) ? destination : null;
+        } else if (node instanceof PlStatement.Return result) {
+            return result.next() ? returnNext(result, scope) : returnValue(result, scope);
+        } else if (node instanceof PlStatement.ReturnQuery query) {
+            return returnQuery(query, scope);
+        } else if (node instanceof PlStatement.Raise raise) {
+            return new ErrorSteps(scope).raise(raise);
+        } else if (node instanceof PlStatement.Assert assertion) {
+            return new ErrorSteps(scope).assertion(assertion);
+        } else if (node instanceof PlStatement.Diagnostics items) {
+            return new ErrorSteps(scope)
+                    .diagnostics(
+                            items,
+                            routine == null
+                                    ? 0
+                                    : TypeOids.ofObject(routine.definition().id()));
+        } else if (node instanceof PlStatement.Execute execute) {
+            return new SqlSteps(scope).execute(execute);
+        } else if (node instanceof PlStatement.Open open) {
+            return new SqlSteps(scope).open(open);
+        } else if (node instanceof PlStatement.Fetch fetch) {
+            return new SqlSteps(scope).fetch(fetch);
+        } else if (node instanceof PlStatement.Close close) {
+            return new SqlSteps(scope).close(close);
+        }
+        PlStatement.EndTransaction end = (PlStatement.EndTransaction) node;
+        return Step.of(frame -> frame.statements().endTransaction(end.commit(), end.chain()));
+    }
+
+    private static Step assignment(PlStatement.Assignment node, BlockScope scope) {
+        Target target = node.selectors().isEmpty() ? Target.of(node.target(), scope) : Target.of(node, scope);
+        Fragment value = scope.fragment(node.value()).assignedTo(target.type());
+        return frame -> {
+            Object result = value.evaluate(frame);
+            target.assign(frame, result, frame.lastType);
+            return null;
+        };
+    }
+
+    private Step conditional(PlStatement.Conditional node, BlockScope outer) {
+        BlockScope scope = outer.nested(null, false);
+        Fragment subject = node.subject() == null ? null : outer.fragment(node.subject());
+        int slot = subject == null
+                ? -1
+                : scope.declare(PlStatement.CASE_SUBJECT, null, true, null).slot();
+        List<Predicate<Frame>> conditions = new ArrayList<>();
+        List<Step> bodies = new ArrayList<>();
+        for (PlStatement.Branch branch : node.branches()) {
+            conditions.add(scope.condition(branch.condition()));
+            bodies.add(statements(branch.body(), scope));
+        }
+        Step otherwise = node.otherwise() == null ? null : statements(node.otherwise(), scope);
+        return frame -> {
+            if (subject != null) {
+                Object value = subject.evaluate(frame);
+                frame.set(slot, value, frame.lastType);
+            }
+            for (int i = 0; i < conditions.size(); i++) {
+                if (conditions.get(i).test(frame)) {
+                    return bodies.get(i).run(frame);
+                }
+            }
+            if (otherwise == null && node.isCase()) {
+                throw new TarnException(ErrorCode.CASE_NOT_FOUND, "case not found").withHint("Add an ELSE branch.");
+            }
+            return otherwise == null ? null : otherwise.run(frame);
+        };
+    }
+
+    // Loops
+
+    /** The state of a running loop. */
+    private interface Iteration extends AutoCloseable {
+        /** Assigns the loop variables, and returns whether the body must run again. */
+        boolean next();
+
+        @Override
+        default void close() {}
+    }
+
+    private Step loop(PlStatement.Loop node, BlockScope outer) {
+        BlockScope scope = outer.nested(node.label(), true);
+        Function<Frame, Iteration> header = header(node.header(), outer, scope);
+        Step body = statements(node.body(), scope);
+        String location = location(node);
+        boolean setsFound = node.header() != null && !(node.header() instanceof PlStatement.While);
+        return frame -> {
+            Cancellation cancellation = frame.cancellation();
+            Step.Jump jump = null;
+            long count = 0;
+            try (Iteration iteration = header.apply(frame)) {
+                while ((jump == null || jump == scope.next) && iteration.next()) {
+                    cancellation.throwIfCancelled();
+                    count++;
+                    jump = body.run(frame);
+                    frame.location = location;
+                }
+            }
+            if (setsFound) {
+                frame.setFound(count);
+            }
+            return jump == scope.exit || jump == scope.next ? null : jump;
+        };
+    }
+
+    private static Function<Frame, Iteration> header(
+            PlStatement.@Nullable Header node, BlockScope outer, BlockScope scope) {
+        if (node instanceof PlStatement.While loop) {
+            Predicate<Frame> condition = outer.condition(loop.condition());
+            return frame -> () -> condition.test(frame);
+        } else if (node instanceof PlStatement.ForRange loop) {
+            return forRange(loop, outer, scope);
+        } else if (node instanceof PlStatement.ForQuery loop) {
+            return forQuery(loop, outer);
+        } else if (node instanceof PlStatement.ForCursor loop) {
+            return forCursor(loop, outer, scope);
+        } else if (node instanceof PlStatement.ForEach loop) {
+            return forEach(loop, outer);
+        }
+        return frame -> () -> true;
+    }
+
+    private static Function<Frame, Iteration> forRange(PlStatement.ForRange node, BlockScope outer, BlockScope scope) {
+        Function<Frame, @Nullable Object> first = outer.value(node.first(), SqlType.INTEGER);
+        Function<Frame, @Nullable Object> last = outer.value(node.last(), SqlType.INTEGER);
+        Function<Frame, @Nullable Object> step =
+                node.step() == null ? frame -> 1L : outer.value(node.step(), SqlType.INTEGER);
+        int slot = scope.declare(node.name(), SqlType.INTEGER, false).slot();
+        return frame -> {
+            long from = (Long) BlockScope.notNull(first.apply(frame), "lower bound of FOR loop");
+            long to = (Long) BlockScope.notNull(last.apply(frame), "upper bound of FOR loop");
+            long by = (Long) BlockScope.notNull(step.apply(frame), "BY value of FOR loop");
+            if (by <= 0) {
+                throw new TarnException(
+                        ErrorCode.INVALID_PARAMETER_VALUE, "BY value of FOR loop must be greater than zero");
+            }
+            return new Iteration() {
+                private long next = from;
+
+                @Override
+                public boolean next() {
+                    frame.values[slot] = next;
+                    boolean inRange = node.reverse() ? next >= to : next <= to;
+                    next += node.reverse() ? -by : by;
+                    return inRange;
+                }
+            };
+        };
+    }
+
+    private static Function<Frame, Iteration> forQuery(PlStatement.ForQuery node, BlockScope scope) {
+        Target target = Target.ofRow(node.targets(), scope);
+        Function<Frame, Rows> query = new SqlSteps(scope).query(node.query());
+        SqlSteps.RowTypeCache types = new SqlSteps.RowTypeCache();
+        return frame -> new Iteration() {
+            private final Frame.LoopRows loop = frame.new LoopRows(query.apply(frame));
+            private final SqlType type = types.of(loop.rows.columns());
+            private boolean started;
+
+            @Override
+            public boolean next() {
+                boolean found = loop.rows.next();
+                if (found || !started) {
+                    SqlSteps.store(found ? loop.rows : null, type, target, frame);
+                }
+                started = true;
+                return found;
+            }
+
+            @Override
+            public void close() {
+                loop.close();
+            }
+        };
+    }
+
+    private static Function<Frame, Iteration> forCursor(
+            PlStatement.ForCursor node, BlockScope outer, BlockScope scope) {
+        Function<Frame, NestedStatements.Cursor> open = new SqlSteps(outer).open(node.cursor(), false);
+        int nameSlot =
+                outer.require(QualifiedName.of(node.cursor().cursor())).variable.slot();
+        Target target = Target.of(scope.declare(node.name(), null, false, null));
+        return frame -> new Iteration() {
+            private final @Nullable Object name = frame.values[nameSlot];
+            private final NestedStatements.Cursor cursor = open.apply(frame);
+            private final Frame.LoopRows loop = frame.new LoopRows(cursor.remainingRows());
+            private final SqlType type = SqlSteps.rowType(cursor.columns());
+
+            @Override
+            public boolean next() {
+                boolean found = loop.rows.next();
+                SqlSteps.store(found ? loop.rows : null, type, target, frame);
+                return found;
+            }
+
+            @Override
+            public void close() {
+                frame.values[nameSlot] = name;
+                loop.close();
+                cursor.close();
+            }
+        };
+    }
+
+    private static Function<Frame, Iteration> forEach(PlStatement.ForEach node, BlockScope scope) {
+        Target target = node.targets().size() == 1
+                ? Target.of(node.targets().get(0), scope)
+                : Target.ofRow(node.targets(), scope);
+        Fragment array = scope.fragment(node.array());
+        Converter declared = target.type();
+        boolean isArray = declared != null && declared.type().kind() == TypeKind.ARRAY;
+        return frame -> {
+            Object value = BlockScope.notNull(array.evaluate(frame), "FOREACH expression");
+            SqlType type = frame.lastType;
+            if (type.kind() != TypeKind.ARRAY) {
+                throw new TarnException(
+                        ErrorCode.DATATYPE_MISMATCH, "FOREACH expression must yield an array, not type " + type);
+            }
+            int dimensions = SqlType.elements(value).isEmpty() ? 0 : 1;
+            if (node.slice() > dimensions) {
+                throw new TarnException(
+                        ErrorCode.ARRAY_SUBSCRIPT_ERROR,
+                        "slice dimension (" + node.slice() + ") is out of the valid range 0.." + dimensions);
+            }
+            if (isArray != (node.slice() > 0)) {
+                throw new TarnException(
+                        ErrorCode.DATATYPE_MISMATCH,
+                        "FOREACH loop variable must be of an array type if and only if SLICE is used");
+            }
+            Iterator<?> items = (isArray ? List.of(value) : SqlType.elements(value)).iterator();
+            return () -> {
+                boolean found = items.hasNext();
+                if (found) {
+                    target.assign(frame, items.next(), isArray ? type : type.element());
+                }
+                return found;
+            };
+        };
+    }
+
+    // Results
+
+    private @Nullable Object outputs(Frame frame) {
+        @Nullable Object[] row = new @Nullable Object[outputs.size()];
+        for (int i = 0; i < row.length; i++) {
+            row[i] = frame.values[outputs.get(i).slot()];
+        }
+        return row.length == 1 ? row[0] : Arrays.asList(row);
+    }
+
+    private Step returnValue(PlStatement.Return node, BlockScope scope) {
+        boolean needsValue = !returnsSet && !returnsNothing && outputs.isEmpty();
+        if (needsValue) {
+            Function<Frame, @Nullable Object> value = result(node, scope);
+            return frame -> {
+                frame.result = value.apply(frame);
+                return Step.Jump.RETURN;
+            };
+        }
+        if (node.value() != null) {
+            throw errorAt(
+                    node,
+                    routine != null && routine.definition().procedure()
+                            ? ErrorCode.SYNTAX_ERROR
+                            : ErrorCode.DATATYPE_MISMATCH,
+                    "RETURN cannot have a parameter in a routine "
+                            + (returnsSet
+                                    ? "that returns a set"
+                                    : outputs.isEmpty() ? "without a result" : "with OUT parameters"));
+        }
+        return frame -> Step.Jump.RETURN;
+    }
+
+    /** Compiles the expression of RETURN or RETURN NEXT, and converts it to the result type. */
+    private Function<Frame, @Nullable Object> result(PlStatement.Return node, BlockScope scope) {
+        if (node.value() == null) {
+            throw errorAt(node, ErrorCode.SYNTAX_ERROR, "missing expression after RETURN");
+        }
+        Routine function = Objects.requireNonNull(routine);
+        SchemaObject table = function.table();
+        Converter converter = scope.converter(table == null ? function.result().type() : rowTypeOfTrigger(scope));
+        Fragment value = scope.fragment(node.value()).assignedTo(converter);
+        if (converter.type().kind() != TypeKind.ROW) {
+            return frame -> value.evaluate(frame, converter);
+        }
+        return frame -> {
+            Object row = value.evaluate(frame);
+            SqlType type = frame.lastType;
+            if (row == null || type.equals(converter.type())) {
+                return row;
+            }
+            if (type.kind() != TypeKind.ROW) {
+                throw new TarnException(
+                        ErrorCode.DATATYPE_MISMATCH,
+                        "cannot return non-composite value from function returning composite type");
+            }
+            Converter.requireSameTypes(
+                    type.fields(),
+                    converter.type().fields(),
+                    "returned record type does not match expected record type");
+            return converter.convert(row, type, frame);
+        };
+    }
+
+    /** Returns the same instance that NEW and OLD start with, which makes comparisons cheap. */
+    private static SqlType rowTypeOfTrigger(BlockScope scope) {
+        return scope.unit().slots().get(PlPgSql.NEW);
+    }
+
+    private void requireSet(PlStatement node) {
+        if (!returnsSet) {
+            throw errorAt(
+                    node, ErrorCode.DATATYPE_MISMATCH, "cannot use " + node.keyword() + " in a non-SETOF function");
+        }
+    }
+
+    private Step returnNext(PlStatement.Return node, BlockScope scope) {
+        requireSet(node);
+        if (!outputs.isEmpty() && node.value() != null) {
+            throw errorAt(
+                    node,
+                    ErrorCode.DATATYPE_MISMATCH,
+                    "RETURN NEXT cannot have a parameter in a routine with OUT parameters");
+        }
+        Function<Frame, @Nullable Object> value = outputs.isEmpty() ? result(node, scope) : this::outputs;
+        return Step.of(frame -> Objects.requireNonNull(frame.call.rows()).accept(value.apply(frame)));
+    }
+
+    private Step returnQuery(PlStatement.ReturnQuery node, BlockScope scope) {
+        requireSet(node);
+        Function<Frame, Rows> query = new SqlSteps(scope).query(node.query());
+        SqlType result = Objects.requireNonNull(routine).result().type();
+        boolean isRow = result.kind() == TypeKind.ROW;
+        Converter converter = scope.converter(result);
+        return Step.of(frame -> {
+            try (Rows rows = query.apply(frame)) {
+                SqlType type = SqlSteps.rowType(rows.columns());
+                Converter.requireSameTypes(
+                        type.fields(),
+                        isRow ? result.fields() : List.of(new SqlType.Field("", result)),
+                        "structure of query does not match function result type");
+                SqlType from = isRow ? type : type.fields().get(0).type();
+                long count = 0;
+                for (; rows.next(); count++) {
+                    Objects.requireNonNull(frame.call.rows())
+                            .accept(converter.convert(
+                                    isRow ? Arrays.asList(rows.toArray()) : rows.get(0), from, frame));
+                }
+                frame.rowCount = count;
+                frame.setFound(count);
+            }
+        });
+    }
+}

@@ -1,0 +1,141 @@
+package org.tarndb.planner.command.plpgsql;
+
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.exec.modify.RowExpr;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.function.Coercions;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/**
+ * The conversion of values to a declared type, including the checks of its domain. A value is converted through its text
+ * form if there is no assignment cast. Not thread-safe.
+ */
+final class Converter {
+    private final ColumnDef declaration;
+    private final SqlType type;
+    private final NameResolver names;
+    private final @Nullable RowExpr check;
+    private @Nullable List<Converter> fields;
+
+    // The method for the most recent source type.
+    private @Nullable SqlType source;
+    private boolean isIdentity;
+    private boolean hasCast;
+    private @Nullable RowExpr lookup;
+
+    Converter(ColumnDef declaration, NameResolver names) {
+        this.declaration = declaration;
+        this.type = declaration.type();
+        this.names = names;
+        this.check =
+                declaration.domain() == null ? null : new RowExpr(DomainBinder.checkColumn(declaration, 0, binding()));
+    }
+
+    private BindContext binding() {
+        return BindContext.of(names.catalog(), names.path());
+    }
+
+    static ColumnDef declare(SqlType.Field field) {
+        return new ColumnDef(field.name(), field.type(), true, null).withDomain((DomainDef.Use) field.domain());
+    }
+
+    /** Returns the position of a field in a row type, or -1. */
+    static int fieldIndex(SqlType row, String name) {
+        for (int i = 0; row.kind() == TypeKind.ROW && i < row.fields().size(); i++) {
+            if (row.fields().get(i).name().equals(name)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    ColumnDef declaration() {
+        return declaration;
+    }
+
+    SqlType type() {
+        return type;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An equal type only repeats the choice of the method.
+    @Nullable
+    Object convert(@Nullable Object value, SqlType from, Frame frame) {
+        if (from != source) {
+            chooseMethod(from);
+        }
+        Object result = value == null || isIdentity ? value : cast(value, from, frame);
+        if (check != null) {
+            check.evaluate(column -> result, frame);
+        }
+        return result;
+    }
+
+    private void chooseMethod(SqlType from) {
+        // The fields of an anonymous row may have lost their domains.
+        isIdentity = type.kind() == TypeKind.ROW
+                ? from.equals(type)
+                : Casts.isIdentity(from, type) && type.kind() != TypeKind.CHAR;
+        hasCast = Coercions.isAllowed(from, type, Coercions.Context.ASSIGNMENT);
+        lookup = hasCast && type.kind() == TypeKind.OID_ALIAS
+                ? new RowExpr(binding().coercer().coerce(new ColumnRef(0, from, true), type))
+                : null;
+        source = from;
+    }
+
+    private @Nullable Object cast(Object value, SqlType from, Frame frame) {
+        if (type.kind() == TypeKind.ROW && from.kind() == TypeKind.ROW) {
+            return convertFields(SqlType.elements(value), from.fields(), frame);
+        }
+        if (lookup != null) {
+            return lookup.evaluate(column -> value, frame);
+        }
+        ZoneId zone = frame.session().zone();
+        return hasCast ? Casts.assign(value, from, type, zone) : type.parse(from.format(value, zone), zone);
+    }
+
+    /** Converts fields by position. Missing ones are NULL, and extra ones are dropped. */
+    private List<@Nullable Object> convertFields(List<@Nullable Object> values, List<SqlType.Field> from, Frame frame) {
+        if (fields == null) {
+            fields = type.fields().stream()
+                    .map(field -> new Converter(declare(field), names))
+                    .toList();
+        }
+        @Nullable Object[] row = new @Nullable Object[fields.size()];
+        for (int i = 0; i < row.length; i++) {
+            row[i] = i < from.size()
+                    ? fields.get(i).convert(values.get(i), from.get(i).type(), frame)
+                    : fields.get(i).convert(null, SqlType.UNKNOWN, frame);
+        }
+        return Arrays.asList(row);
+    }
+
+    /** Throws DATATYPE_MISMATCH unless the columns of a result have the expected types, apart from their modifiers. */
+    static void requireSameTypes(List<SqlType.Field> actual, List<SqlType.Field> expected, String message) {
+        if (actual.size() != expected.size()) {
+            throw new TarnException(ErrorCode.DATATYPE_MISMATCH, message)
+                    .withDetail("Expected " + expected.size() + " columns but got " + actual.size() + ".");
+        }
+        for (int i = 0; i < actual.size(); i++) {
+            SqlType from = actual.get(i).type();
+            SqlType to = expected.get(i).type();
+            if (from.kind() != to.kind()
+                    || from.baseType().kind() != to.baseType().kind()
+                    || !Coercions.isAllowed(from, to, Coercions.Context.ASSIGNMENT)) {
+                throw new TarnException(ErrorCode.DATATYPE_MISMATCH, message)
+                        .withDetail("Column " + (i + 1) + " has type " + from + " instead of " + to + ".");
+            }
+        }
+    }
+}

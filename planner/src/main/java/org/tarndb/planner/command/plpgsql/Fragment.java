@@ -1,0 +1,329 @@
+package org.tarndb.planner.command.plpgsql;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.plpgsql.Sql;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.DeferredScope;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.Scope;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.function.RoutineLanguage;
+import org.tarndb.planner.function.Variables;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/**
+ * An SQL statement or expression in PL/pgSQL. It is bound on first use, and again if the fields of a record, the catalog
+ * or the search path change. A <em>simple</em> expression, which has no subquery, is evaluated without a statement.
+ * Belongs to one session, and is re-entrant.
+ */
+final class Fragment {
+    private final Sql sql;
+    private final Reference[] references;
+    private final Variables.Conflict conflict;
+    private final boolean readOnly;
+
+    /** The only item of a SELECT that has no other clause, or null. */
+    private final @Nullable Expression expression;
+
+    /** The type to give to a literal such as {@code 'now'}, or null. */
+    private @Nullable SqlType literalType;
+
+    private @Nullable Variables variables;
+    private @Nullable PreparedSql prepared;
+    private @Nullable Binding binding;
+
+    /** @param simple the evaluator, or null if the expression needs a statement */
+    private record Binding(
+            Catalog catalog,
+            SearchPath path,
+            @Nullable CompiledExpr simple,
+            SqlType type,
+            RequiredPrivileges privileges) {}
+
+    /** A use of a variable. A field of a row becomes a parameter of its own, which an index scan can search for. */
+    static final class Reference {
+        final Variable variable;
+        final List<String> name;
+        final @Nullable String field;
+
+        @Nullable
+        SqlType variableType;
+
+        int fieldIndex = -1;
+        ColumnDef declaration;
+
+        Reference(Variable variable, List<String> name, @Nullable String field) {
+            this.variable = variable;
+            this.name = name;
+            this.field = field;
+            this.declaration = new ColumnDef("", SqlType.UNKNOWN, true, null);
+        }
+
+        /** Adapts to the current type of the variable, and returns whether the parameter has changed. */
+        boolean update(SqlType type) {
+            ColumnDef before = declaration;
+            boolean wasField = fieldIndex >= 0;
+            Converter declared = variable.type();
+            variableType = type;
+            fieldIndex = field == null ? -1 : Converter.fieldIndex(type, field);
+            declaration = fieldIndex >= 0
+                    ? Converter.declare(type.fields().get(fieldIndex))
+                    : new ColumnDef("", type, true, null)
+                            .withDomain(
+                                    declared == null
+                                            ? null
+                                            : declared.declaration().domain());
+            return wasField != (fieldIndex >= 0) || !declaration.equals(before);
+        }
+
+        List<String> parameterName() {
+            return fieldIndex < 0
+                    ? name
+                    : Stream.concat(name.stream(), Stream.of(declaration.name()))
+                            .toList();
+        }
+    }
+
+    /** Abandons the direct evaluation of an expression. */
+    private static final class NeedsStatement extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NeedsStatement() {
+            super(null, null, false, false);
+        }
+    }
+
+    Fragment(Sql sql, List<Reference> references, Variables.Conflict conflict, boolean readOnly) {
+        this.sql = sql;
+        this.references = references.toArray(Reference[]::new);
+        this.conflict = conflict;
+        this.readOnly = readOnly;
+        this.expression = sql.statement() instanceof Select select
+                        && select.items().size() == 1
+                        && select.items().get(0) instanceof SelectItem.SelectExpression item
+                        && !(item.expression() instanceof FieldSelection all && all.field() == null)
+                        && select.from().isEmpty()
+                        && select.where() == null
+                        && select.groupBy() == null
+                        && select.having() == null
+                        && select.qualify() == null
+                ? item.expression()
+                : null;
+    }
+
+    Sql sql() {
+        return sql;
+    }
+
+    /** Declares the type to which the value of the expression is converted, and returns this fragment. */
+    Fragment assignedTo(@Nullable Converter target) {
+        TypeKind kind = target == null ? TypeKind.UNKNOWN : target.type().kind();
+        literalType = target != null && (kind.isDateTime() || kind == TypeKind.TIME) ? target.type() : null;
+        return this;
+    }
+
+    /** Evaluates an expression, and leaves the type of its value in {@link Frame#lastType}. */
+    @Nullable
+    Object evaluate(Frame frame) {
+        Parameters arguments = arguments(frame, 0);
+        Binding bound = bind(frame);
+        if (bound.simple == null) {
+            return query(frame);
+        }
+        if (!bound.privileges.requirements().isEmpty()) {
+            bound.privileges.check(frame.session().services().authorizer());
+        }
+        frame.arguments = arguments;
+        Object value = bound.simple.value(frame);
+        frame.lastType = bound.type;
+        return value;
+    }
+
+    @Nullable
+    Object evaluate(Frame frame, Converter target) {
+        Object value = evaluate(frame);
+        return target.convert(value, frame.lastType, frame);
+    }
+
+    private @Nullable Object query(Frame frame) {
+        try (Rows rows = frame.statements()
+                .execute(prepare(frame), arguments(frame), readOnly, 2)
+                .rows()) {
+            int columns = Objects.requireNonNull(rows).columns().size();
+            if (columns != 1) {
+                throw new TarnException(ErrorCode.SYNTAX_ERROR, "query returned " + columns + " columns");
+            }
+            boolean found = rows.next();
+            Object value = found ? rows.get(0) : null;
+            if (found && rows.next()) {
+                throw new TarnException(ErrorCode.MORE_THAN_ONE_ROW, "query returned more than one row");
+            }
+            frame.lastType = rows.columns().get(0).type();
+            return value;
+        }
+    }
+
+    /** Returns the statement for the current types of the variables. */
+    PreparedSql prepare(Frame frame) {
+        for (Reference reference : references) {
+            follow(reference, frame);
+        }
+        if (prepared == null) {
+            prepared = frame.statements().prepare(sql.text(), variables(frame));
+        }
+        return prepared;
+    }
+
+    /** Returns the current values for the result of {@link #prepare}. */
+    Parameters arguments(Frame frame) {
+        Map<String, Variables.Table> tables = variables(frame).tables();
+        return withTables(arguments(frame, tables.size()), tables, frame);
+    }
+
+    private Parameters arguments(Frame frame, int extra) {
+        Parameters arguments = new Parameters(references.length + extra);
+        for (int i = 0; i < references.length; i++) {
+            Reference reference = references[i];
+            follow(reference, frame);
+            Object value = frame.values[reference.variable.slot()];
+            arguments.set(
+                    i,
+                    reference.declaration.type(),
+                    value == null || reference.fieldIndex < 0
+                            ? value
+                            : SqlType.elements(value).get(reference.fieldIndex));
+        }
+        return arguments;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An equal type only causes a check.
+    private void follow(Reference reference, Frame frame) {
+        SqlType type = frame.types[reference.variable.slot()];
+        if (type != reference.variableType && reference.update(type)) {
+            variables = null;
+            prepared = null;
+            binding = null;
+        }
+    }
+
+    /** Returns the names and values of the variables in the statement, for an error detail. */
+    String describeArguments(Frame frame) {
+        Parameters arguments = arguments(frame, 0);
+        StringJoiner text = new StringJoiner(", ");
+        for (int i = 0; i < references.length; i++) {
+            text.add(String.join(".", references[i].parameterName()) + " = "
+                    + references[i].declaration.type().literal(arguments.value(i)));
+        }
+        return text.toString();
+    }
+
+    private Variables variables(Frame frame) {
+        Map<String, Variables.Table> tables = tables(frame, references.length);
+        if (variables == null || !variables.tables().equals(tables)) {
+            Map<List<String>, Integer> names = new HashMap<>();
+            List<ColumnDef> declarations = new ArrayList<>();
+            for (Reference reference : references) {
+                names.put(reference.parameterName(), declarations.size());
+                declarations.add(reference.declaration);
+            }
+            variables = new Variables(names, declarations, conflict, tables);
+            prepared = null;
+        }
+        return variables;
+    }
+
+    /** Returns the transition tables of a trigger, as parameters from an index on. */
+    static Map<String, Variables.Table> tables(Frame frame, int firstParameter) {
+        RoutineLanguage.TriggerData trigger = frame.call.trigger();
+        if (trigger == null || trigger.transitionTables().isEmpty()) {
+            return Map.of();
+        }
+        Map<String, Variables.Table> tables = new HashMap<>();
+        trigger.transitionTables().keySet().stream()
+                .sorted()
+                .forEach(name -> tables.put(
+                        name,
+                        new Variables.Table(
+                                firstParameter + tables.size(), trigger.table().columns())));
+        return tables;
+    }
+
+    static Parameters withTables(Parameters arguments, Map<String, Variables.Table> tables, Frame frame) {
+        RoutineLanguage.TriggerData trigger = frame.call.trigger();
+        if (trigger != null) {
+            tables.forEach((name, table) -> arguments.set(
+                    table.parameter(),
+                    SqlType.UNKNOWN,
+                    trigger.transitionTables().get(name)));
+        }
+        return arguments;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Catalogs are compared by identity.
+    private Binding bind(Frame frame) {
+        Catalog catalog = frame.statements().catalog();
+        SearchPath path = frame.session().searchPath();
+        Binding bound = binding;
+        if (bound != null && bound.catalog == catalog && (bound.path == path || bound.path.equals(path))) {
+            return bound;
+        }
+        BindContext context = new BindContext(new NameResolver(catalog, path), null, frame.cancellation());
+        context.setVariables(variables(frame));
+        Expr simple = bindSimple(context);
+        binding = new Binding(
+                catalog,
+                path,
+                ExprCompiler.compileOptional(simple),
+                simple == null ? SqlType.UNKNOWN : simple.type(),
+                context.privileges().result());
+        return binding;
+    }
+
+    private @Nullable Expr bindSimple(BindContext context) {
+        if (expression == null) {
+            return null;
+        }
+        Scope scope = new DeferredScope(new RowScope(), () -> {
+            throw new NeedsStatement();
+        });
+        try {
+            Expr value = new ExpressionBinder(context, scope, "SELECT").bindOperand(expression);
+            // A stable function must see the changes of this routine, which only a new statement does.
+            if (context.calls(readOnly ? RoutineDef.Volatility.VOLATILE : RoutineDef.Volatility.STABLE)) {
+                return null;
+            }
+            return literalType != null && Coercer.isUnknown(value)
+                    ? context.coercer().coerce(value, literalType)
+                    : context.coercer().resolve(value);
+        } catch (NeedsStatement e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package org.tarndb.planner.command.plpgsql;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Passwords;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.PooledContext;
+import org.tarndb.planner.exec.ResultBuffer;
+import org.tarndb.planner.function.NestedStatements;
+import org.tarndb.planner.function.RoutineLanguage;
+import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.storage.env.Entropy;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Representation;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.memory.QueryMemory;
+import org.tarndb.txn.memory.Reservation;
+import org.tarndb.txn.statement.StackDepth;
+
+/** The state of one call of a PL/pgSQL routine, and the context of its simple expressions. Not thread-safe. */
+final class Frame implements PooledContext, NestedStatements.Activation {
+    /** The slot of FOUND. */
+    static final int FOUND = 0;
+
+    /** Smaller variables do not count against the memory pool. The depth limit bounds their total size. */
+    private static final long UNCOUNTED_BYTES = 2048;
+
+    private static final int MAX_QUOTED_LENGTH = 300;
+    private static final Parameters NO_PARAMETERS = new Parameters(0);
+
+    final @Nullable Object[] values;
+
+    /** The type of each value, which is UNKNOWN for a record that is not assigned yet. */
+    final SqlType[] types;
+
+    final RoutineLanguage.Invocation call;
+
+    /** The type of the value that a {@link Fragment} has just returned. */
+    SqlType lastType = SqlType.UNKNOWN;
+
+    /** The variables of the simple expression that is being evaluated. */
+    Parameters arguments = NO_PARAMETERS;
+
+    /** The running statement, such as {@code line 3 at RAISE}. */
+    String location = "during function entry";
+
+    /** The text of the running SQL statement, or null. */
+    @Nullable
+    String sql;
+
+    long rowCount;
+
+    @Nullable
+    Object result;
+
+    /** The error of the innermost running handler, or null. */
+    @Nullable
+    Caught caught;
+
+    private final String routine;
+    private final PooledContext caller;
+    private final NestedStatements statements;
+    private final List<LoopRows> loops = new ArrayList<>(0);
+    private long @Nullable [] sizes;
+    private long totalBytes;
+    private @Nullable Reservation variableMemory;
+    private @Nullable Reservation valueMemory;
+
+    /** An error, and the place in this routine that it has reached. */
+    record Caught(
+            TarnException error, String location, @Nullable String sql) {}
+
+    /** The rows of a running FOR loop. */
+    final class LoopRows implements AutoCloseable {
+        Rows rows;
+
+        LoopRows(Rows rows) {
+            this.rows = rows;
+            loops.add(this);
+        }
+
+        @Override
+        public void close() {
+            loops.remove(loops.size() - 1);
+            rows.close();
+        }
+    }
+
+    /** Creates a frame in which all variables are NULL. {@code types} has their declared types. */
+    Frame(String routine, SqlType[] types, RoutineLanguage.Invocation call) {
+        this.routine = routine;
+        this.values = new @Nullable Object[types.length];
+        this.types = types.clone();
+        this.call = call;
+        this.caller = (PooledContext) call.context();
+        this.statements = caller.statements();
+        values[FOUND] = false;
+    }
+
+    /** Runs the outermost block, and adds this routine to the context of an error. */
+    @Nullable
+    Object run(Step body) {
+        Deque<NestedStatements.Activation> stack = statements.activations();
+        stack.push(this);
+        try {
+            body.run(this);
+            return result;
+        } catch (TarnException e) {
+            throw e.withContext(describe());
+        } catch (StackOverflowError e) {
+            throw StackDepth.exceeded();
+        } finally {
+            stack.pop();
+            if (variableMemory != null) {
+                variableMemory.release();
+            }
+        }
+    }
+
+    /** Stores a value without converting it. Throws OUT_OF_MEMORY if the pool is full. */
+    void set(int slot, @Nullable Object value, SqlType type) {
+        if (type.representation() == Representation.OBJECT || sizes != null) {
+            resize(slot, value == null ? 0 : type.heapBytes(value));
+        }
+        values[slot] = value;
+        types[slot] = type;
+    }
+
+    private void resize(int slot, long bytes) {
+        if (sizes == null) {
+            sizes = new long[values.length];
+        }
+        long total = totalBytes + bytes - sizes[slot];
+        if (variableMemory == null && total > UNCOUNTED_BYTES) {
+            variableMemory = memory().newReservation();
+        }
+        if (variableMemory != null) {
+            variableMemory.resize(total);
+        }
+        totalBytes = total;
+        sizes[slot] = bytes;
+    }
+
+    void setFound(long rows) {
+        values[FOUND] = rows > 0;
+    }
+
+    String format(Object value, SqlType type) {
+        return type.format(value, session().zone());
+    }
+
+    @Override
+    public String describe() {
+        return describe(location, sql);
+    }
+
+    String describe(String place, @Nullable String statement) {
+        String line = "PL/pgSQL function " + routine + " " + place;
+        if (statement == null) {
+            return line;
+        }
+        String text = Passwords.redact(statement);
+        String quoted = Identifier.truncate(text, MAX_QUOTED_LENGTH);
+        return "SQL statement \"" + quoted + (quoted.length() < text.length() ? "...\"\n" : "\"\n") + line;
+    }
+
+    /** Appends the routines that have called this one to a context. */
+    String withCallers(String context) {
+        return Stream.concat(
+                        Stream.of(context),
+                        statements.activations().stream().skip(1).map(NestedStatements.Activation::describe))
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public void beforeTransactionEnd() {
+        for (LoopRows loop : loops) {
+            if (loop.rows.isStreaming()) {
+                try (Rows source = loop.rows) {
+                    ResultBuffer rest = new ResultBuffer(source.columns(), memory());
+                    loop.rows = rest;
+                    while (source.next()) {
+                        rest.add(source.toArray());
+                    }
+                }
+            }
+        }
+    }
+
+    // The context of simple expressions
+
+    @Override
+    public Parameters parameters() {
+        return arguments;
+    }
+
+    @Override
+    public Instant statementTime() {
+        return caller.statementTime();
+    }
+
+    @Override
+    public SessionInfo session() {
+        return statements.session();
+    }
+
+    @Override
+    public Entropy entropy() {
+        return caller.entropy();
+    }
+
+    @Override
+    public Cancellation cancellation() {
+        return caller.cancellation();
+    }
+
+    @Override
+    public @Nullable Object correlation(int correlationId, int index) {
+        throw TarnException.internal("correlation variable " + correlationId + " is used outside a plan");
+    }
+
+    @Override
+    public NestedStatements statements() {
+        return statements;
+    }
+
+    @Override
+    public QueryMemory memory() {
+        return caller.memory();
+    }
+
+    @Override
+    public @Nullable Reservation swapValueMemory(@Nullable Reservation reservation) {
+        Reservation previous = valueMemory;
+        valueMemory = reservation;
+        return previous;
+    }
+
+    @Override
+    public void onComputed(SqlType type, Object value) {
+        if (valueMemory != null) {
+            valueMemory.add(type.heapBytes(value));
+        }
+    }
+}

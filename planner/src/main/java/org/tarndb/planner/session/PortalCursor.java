@@ -1,0 +1,63 @@
+package org.tarndb.planner.session;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.function.NestedStatements;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** A cursor of the session, as a routine uses it during the statement that {@code cancellation} belongs to. */
+record PortalCursor(SessionObjects objects, String name, DefaultPortal portal, Cancellation cancellation)
+        implements NestedStatements.Cursor {
+    @Override
+    public List<ResultColumn> columns() {
+        return portal.statement().columns();
+    }
+
+    @Override
+    public long position() {
+        return portal.position();
+    }
+
+    @Override
+    public @Nullable Rows moveTo(long row) {
+        if (!objects.isOpen(name, portal)) {
+            throw new TarnException(
+                    ErrorCode.INVALID_CURSOR_STATE, "cursor \"" + name + "\" was closed during its loop");
+        }
+        SessionCommands.requireNotNested(portal.statement());
+        try (Cancellation.Registration link = portal.cancellation().follow(cancellation)) {
+            return portal.moveTo(row);
+        }
+    }
+
+    @Override
+    public Rows remainingRows() {
+        return new ForwardingRows(portal.remainingRows()) {
+            @Override
+            public boolean next() {
+                Rows current = moveTo(position() + 1);
+                source = current == null ? source : current;
+                return current != null;
+            }
+
+            @Override
+            public boolean isStreaming() {
+                return true; // The end of the transaction closes the cursor.
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    @Override
+    public void close() {
+        if (objects.isOpen(name, portal)) {
+            objects.closePortal(name);
+        }
+    }
+}
