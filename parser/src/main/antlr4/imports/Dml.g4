@@ -7,7 +7,7 @@ dataStatement
     ;
 
 insert
-    : INSERT INTO qualifiedName (AS identifier)? identifierList? overriding?
+    : INSERT INTO qualifiedName (AS identifier)? targetList? overriding?
         (query | DEFAULT VALUES) conflictClause? returning?
     ;
 
@@ -33,8 +33,16 @@ assignmentList
     ;
 
 assignment
-    : identifier EQUAL assignable
-    | identifierList EQUAL multipleSource
+    : columnTarget EQUAL assignable
+    | targetList EQUAL multipleSource
+    ;
+
+columnTarget
+    : identifier (subscript | fieldSelection)*
+    ;
+
+targetList
+    : LPAREN columnTarget (COMMA columnTarget)* RPAREN
     ;
 
 multipleSource
@@ -73,7 +81,7 @@ mergeChange
     ;
 
 mergeInsert
-    : INSERT identifierList? overriding? VALUES LPAREN assignable (COMMA assignable)* RPAREN
+    : INSERT targetList? overriding? VALUES LPAREN assignable (COMMA assignable)* RPAREN
     | INSERT DEFAULT VALUES
     | DO NOTHING
     ;

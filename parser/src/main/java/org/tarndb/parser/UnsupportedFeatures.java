@@ -64,7 +64,6 @@ final class UnsupportedFeatures {
             new Feature("BEGIN ATOMIC (\\S+ )*(CREATE|ALTER|DROP|CALL|SET)", "$2 in BEGIN ATOMIC"),
             new Feature("AS EXECUTE", "CREATE TABLE AS EXECUTE"),
             new Feature("RETURNING WITH", "RETURNING WITH"),
-            new Feature("(SET|,) \\w+ \\[", "assignment to a subscript"),
             new Feature("ROWS FROM \\(", "ROWS FROM"),
             new Feature("IS (?:NOT )?(JSON|DOCUMENT)( \\S+)?", "IS $1"),
             new Feature("(JSON_(?:ARRAY|ARRAYAGG|EXISTS|OBJECT|OBJECTAGG|QUERY|SERIALIZE|TABLE|VALUE)) \\( .*", "$1"),

@@ -1,5 +1,10 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.grammar.TarnParser.ColumnTargetContext;
+import org.tarndb.parser.grammar.TarnParser.TargetListContext;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.ColumnTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -46,7 +51,7 @@ final class DmlBuilder {
         return new Insert(
                 builders.names.qualified(context.qualifiedName()),
                 builders.names.optional(context.identifier()),
-                builders.names.list(context.identifierList()),
+                targets(context.targetList()),
                 overriding(context.overriding()),
                 context.query() == null ? null : builders.queries.insertSource(context.query()),
                 context.conflictClause() == null ? null : conflict(context.conflictClause()),
@@ -84,17 +89,29 @@ final class DmlBuilder {
         return context.assignment().stream().map(this::assignment).toList();
     }
 
+    private List<ColumnTarget> targets(@Nullable TargetListContext context) {
+        return context == null ? List.of() : context.columnTarget().stream().map(this::target).toList();
+    }
+
+    private ColumnTarget target(ColumnTargetContext context) {
+        Identifier column = builders.names.identifier(context.identifier());
+        return context.getChildCount() == 1
+                ? new ColumnTarget(column)
+                : ColumnTarget.of(builders.primaries.indirection(
+                        new ColumnReference(QualifiedName.of(column), column.position()), context));
+    }
+
     private Assignment assignment(AssignmentContext context) {
-        return context.identifier() != null
+        return context.columnTarget() != null
                 ? new Assignment(
-                        List.of(builders.names.identifier(context.identifier())),
+                        List.of(target(context.columnTarget())),
                         builders.expressions.assignable(context.assignable()),
                         builders.source.position(context))
                 : multiColumnAssignment(context, context.multipleSource());
     }
 
     private Assignment multiColumnAssignment(AssignmentContext context, MultipleSourceContext source) {
-        List<Identifier> columns = builders.names.list(context.identifierList());
+        List<ColumnTarget> columns = targets(context.targetList());
         if (source.subquery() != null) {
             Expression query = builders.primaries.visitSubquery(source.subquery());
             return new Assignment(columns, query, builders.source.position(context));
@@ -174,7 +191,7 @@ final class DmlBuilder {
         return context.NOTHING() != null
                 ? new MergeAction.MergeNothing(position)
                 : new MergeAction.MergeInsert(
-                        builders.names.list(context.identifierList()),
+                        targets(context.targetList()),
                         overriding(context.overriding()),
                         assignables(context.assignable()),
                         position);

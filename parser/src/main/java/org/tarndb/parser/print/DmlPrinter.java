@@ -1,5 +1,10 @@
 package org.tarndb.parser.print;
 
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.Slice;
+import org.tarndb.parser.ast.expression.Subscript;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.statement.ColumnTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -36,7 +41,8 @@ final class DmlPrinter {
 
     private SqlBuffer insert(Insert node) {
         out.add("INSERT INTO ").target(node.table());
-        alias(node.alias()).names(node.columns());
+        alias(node.alias());
+        targets(node.columns());
         overriding(node.overriding());
         if (node.source() == null) {
             out.add(" DEFAULT VALUES");
@@ -97,11 +103,30 @@ final class DmlPrinter {
 
     private void assignment(Assignment assignment) {
         if (assignment.columns().size() == 1) {
-            out.name(assignment.columns().get(0));
+            target(assignment.columns().get(0));
         } else {
-            out.add("(").list(assignment.columns(), out::name).add(")");
+            out.add("(").list(assignment.columns(), this::target).add(")");
         }
         out.add(" = ").expression(assignment.value());
+    }
+
+    private void targets(List<ColumnTarget> targets) {
+        out.clause(" (", targets, this::target).addIf(!targets.isEmpty(), ")");
+    }
+
+    private void target(ColumnTarget target) {
+        out.name(target.column());
+        for (Expression step : target.steps()) {
+            if (step instanceof Subscript subscript) {
+                out.add("[").expression(subscript.index()).add("]");
+            } else if (step instanceof Slice slice) {
+                out.add("[").clause("", slice.lower()).add(":").clause("", slice.upper()).add("]");
+            } else if (step instanceof FieldSelection selection && selection.field() != null) {
+                out.add(".").name(selection.field());
+            } else {
+                out.add(".*");
+            }
+        }
     }
 
     private SqlBuffer returning(List<SelectItem> items) {
@@ -119,7 +144,8 @@ final class DmlPrinter {
         if (branch.action() instanceof MergeAction.MergeUpdate update) {
             out.add("UPDATE SET ").list(update.assignments(), this::assignment);
         } else if (branch.action() instanceof MergeAction.MergeInsert insert) {
-            out.add("INSERT").names(insert.columns());
+            out.add("INSERT");
+            targets(insert.columns());
             overriding(insert.overriding());
             out.clause(" VALUES (", insert.values(), out::expression)
                     .add(insert.values().isEmpty() ? " DEFAULT VALUES" : ")");

@@ -25,6 +25,12 @@ public final class DomainBinder {
         return check(new ColumnRef(position, column.type(), true), column, context);
     }
 
+    /** Returns an expression that checks column 0 against a column's own domain, but not against those of its fields. */
+    static Expr checkDomain(ColumnDef column, BindContext context) {
+        Expr value = new ColumnRef(0, column.type(), true);
+        return column.domain() == null ? value : check(value, column.domain(), context);
+    }
+
     /** Checks a value against the domains of its fields and of a column. Returns the value itself if there are none. */
     public static Expr check(Expr value, ColumnDef column, BindContext context) {
         Expr checked = checkFields(value, context);

@@ -10,7 +10,7 @@ import org.tarndb.parser.ast.expression.Expression;
  * {@code column = value} or {@code (a, b) = value}. With several columns the value is a {@code
  * RowConstructor} or a {@code ScalarSubquery}.
  */
-public record Assignment(List<Identifier> columns, Expression value, Position position) implements Node {
+public record Assignment(List<ColumnTarget> columns, Expression value, Position position) implements Node {
     public Assignment {
         columns = List.copyOf(columns);
     }

@@ -19,7 +19,7 @@ import org.tarndb.parser.ast.query.SelectItem;
 public record Insert(
         QualifiedName table,
         @Nullable Identifier alias,
-        List<Identifier> columns,
+        List<ColumnTarget> columns,
         Overriding overriding,
         @Nullable Query source,
         @Nullable ConflictClause onConflict,

@@ -48,7 +48,7 @@ public record Merge(
         }
 
         /** {@code INSERT [(columns)] VALUES (...)}. */
-        record MergeInsert(List<Identifier> columns, Overriding overriding, List<Expression> values, Position position)
+        record MergeInsert(List<ColumnTarget> columns, Overriding overriding, List<Expression> values, Position position)
                 implements MergeAction {
             public MergeInsert {
                 columns = List.copyOf(columns);

@@ -145,7 +145,7 @@ public final class DmlPlanner {
         actions = new ArrayList<>();
         List<Integer> listed = rows.size() == 1 || node.columns().isEmpty()
                 ? List.of()
-                : target.ordinals(node.columns()).stream()
+                : target.ordinalsOf(node.columns()).stream()
                         .map(relation::tableOrdinal)
                         .toList();
         for (RowConstructor row : rows) {
@@ -168,10 +168,7 @@ public final class DmlPlanner {
     }
 
     private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
-        List<@Nullable ColumnDef> columns = new ArrayList<>();
-        target.ordinals(node.columns())
-                .forEach(ordinal -> columns.add(relation.relation().columns().get(ordinal)));
-        PlannedQuery planned = planner.plan(query, columns);
+        PlannedQuery planned = planner.plan(query, target.targetsOf(node.columns(), subscriptBinder()));
         Plan source = planned.plan();
         List<SqlType> types = source.outputTypes();
         actions = List.of(insertAction(
@@ -187,14 +184,18 @@ public final class DmlPlanner {
         return new Action(
                 Action.Kind.INSERT,
                 RowExpr.TRUE,
-                target.insertValues(node.columns(), node.overriding(), width, values, row));
+                target.insertValues(node.columns(), node.overriding(), width, values, subscriptBinder(), UnaryOperator.identity(), row));
+    }
+
+    private ExpressionBinder subscriptBinder() {
+        return planner.binder(new RowScope(), "INSERT column lists");
     }
 
     private OnConflict bindOnConflict(ConflictClause clause, ModifyScope scope) {
         Action action = new Action(Action.Kind.NOTHING, RowExpr.TRUE, List.of());
         if (!clause.updates().isEmpty()) {
             ExpressionBinder binder = planner.binder(scope.withExcluded(), "ON CONFLICT");
-            List<ColumnValue> values = target.updateValues(clause.updates(), binder, scope::beforeChange);
+            List<ColumnValue> values = target.updateValues(clause.updates(), scope.target().columns(), binder, scope::beforeChange);
             action = new Action(
                     Action.Kind.UPDATE,
                     clause.where() == null
@@ -221,7 +222,7 @@ public final class DmlPlanner {
                 (scope, binder) -> List.of(new Action(
                         Action.Kind.UPDATE,
                         RowExpr.TRUE,
-                        target.updateValues(node.assignments(), binder, scope::computeInSource))));
+                        target.updateValues(node.assignments(), scope.target().columns(), binder, scope::computeInSource))));
     }
 
     private TableModify delete(Delete node) {

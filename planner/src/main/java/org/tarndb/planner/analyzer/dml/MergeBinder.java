@@ -74,7 +74,7 @@ record MergeBinder(QueryPlanner planner, TargetTable target, ModifyScope scope) 
             return new Action(
                     Action.Kind.UPDATE,
                     condition,
-                    target.updateValues(update.assignments(), binder, scope::beforeChange));
+                    target.updateValues(update.assignments(), scope.target().columns(), binder, scope::beforeChange));
         }
         if (branch.action() instanceof MergeAction.MergeInsert insert) {
             return new Action(
@@ -85,7 +85,7 @@ record MergeBinder(QueryPlanner planner, TargetTable target, ModifyScope scope) 
                             insert.overriding(),
                             insert.values().size(),
                             TargetTable.valuesOf(insert.values(), binder, scope::beforeChange),
-                            insert));
+binder, scope::beforeChange, insert));
         }
         return new Action(
                 branch.action() instanceof MergeAction.MergeDelete ? Action.Kind.DELETE : Action.Kind.NOTHING,

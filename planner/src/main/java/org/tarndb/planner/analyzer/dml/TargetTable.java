@@ -1,5 +1,10 @@
 package org.tarndb.planner.analyzer.dml;
 
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.PartAssignment;
+import org.tarndb.planner.analyzer.ColumnPart;
+import java.util.HashSet;
+import org.tarndb.parser.ast.statement.ColumnTarget;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -102,17 +107,60 @@ public final class TargetTable {
                 ordinal, unused -> new ColumnValue(ordinal, DefaultBinder.bind(column(ordinal), context)));
     }
 
-    /** Resolves the column list of INSERT or COPY. An empty list stands for all columns. */
+    /** Resolves the column list of COPY. An empty list stands for all columns. */
     public List<Integer> ordinals(List<Identifier> names) {
-        Set<Integer> ordinals = new LinkedHashSet<>();
-        for (Identifier name : names) {
-            if (!ordinals.add(NameResolver.requireColumn(target.relation(), name))) {
+        return ordinalsOf(names.stream().map(ColumnTarget::new).toList());
+    }
+
+    /** Resolves the column list of INSERT, in which only a column with several assigned parts may repeat. */
+    List<Integer> ordinalsOf(List<ColumnTarget> names) {
+        List<Integer> ordinals = new ArrayList<>();
+        Map<Integer, ColumnTarget> seen = new HashMap<>();
+        for (ColumnTarget listed : names) {
+            Identifier name = listed.column();
+            int ordinal = NameResolver.requireColumn(target.relation(), name);
+            ordinals.add(ordinal);
+            ColumnTarget earlier = seen.put(ordinal, listed);
+            if (earlier != null && (earlier.steps().isEmpty() || listed.steps().isEmpty())) {
                 throw errorAt(name, ErrorCode.DUPLICATE_COLUMN, "column \"" + name + "\" specified more than once");
             }
         }
         return names.isEmpty()
                 ? IntStream.range(0, target.columns().size()).boxed().toList()
-                : List.copyOf(ordinals);
+                : ordinals;
+    }
+
+    /** Returns the targets for the values of INSERT. */
+    List<@Nullable ColumnDef> targetsOf(List<ColumnTarget> names, ExpressionBinder binder) {
+        List<@Nullable ColumnDef> targets = new ArrayList<>();
+        for (int ordinal : ordinalsOf(names)) {
+            targets.add(partOf(ordinal, stepsOf(names, targets.size()), binder).target());
+        }
+        return targets;
+    }
+
+    private static List<Expression> stepsOf(List<ColumnTarget> names, int index) {
+        return names.isEmpty() ? List.of() : names.get(index).steps();
+    }
+
+    private ColumnPart partOf(int ordinal, List<Expression> steps, ExpressionBinder binder) {
+        return new ColumnPart(target.relation().columns().get(ordinal), steps, binder, context);
+    }
+
+    private static OutputColumn requireValue(@Nullable OutputColumn value, Node node) {
+        if (value == null) {
+            throw StatementErrors.unsupported("setting a field or an element to DEFAULT", node);
+        }
+        return value;
+    }
+
+    /** Returns a column's value with one more part assigned. Each assignment nests the previous one. */
+    private static OutputColumn withPart(ColumnPart part, Expr old, Expr value, UnaryOperator<Expr> placement) {
+        int depth = 0;
+        for (Expr inner = old; inner instanceof PartAssignment earlier; inner = earlier.children().get(0)) {
+            BindContext.checkLimit(++depth, BindContext.MAX_DEPTH, "assignments to one column");
+        }
+        return OutputColumn.of("", part.assign(old, value, placement));
     }
 
     /**
@@ -120,10 +168,11 @@ public final class TargetTable {
      *
      * @param width the number of values in the statement
      * @param values binds the value at an index for a column, or returns null for DEFAULT
+     * @param binder binds the subscripts in the column list, which {@code placement} then translates
      */
     List<ColumnValue> insertValues(
-            List<Identifier> names, Overriding overriding, int width, ValueBinder values, Node node) {
-        List<Integer> ordinals = ordinals(names);
+            List<ColumnTarget> names, Overriding overriding, int width, ValueBinder values, ExpressionBinder binder, UnaryOperator<Expr> placement, Node node) {
+        List<Integer> ordinals = ordinalsOf(names);
         if (width > ordinals.size() || width < names.size()) {
             throw errorAt(
                     node,
@@ -134,8 +183,16 @@ public final class TargetTable {
         }
         Map<Integer, @Nullable OutputColumn> assigned = new LinkedHashMap<>();
         for (int i = 0; i < width; i++) {
-            assigned.put(
-                    ordinals.get(i), values.bind(i, target.relation().columns().get(ordinals.get(i))));
+            int ordinal = ordinals.get(i);
+            ColumnDef column = target.relation().columns().get(ordinal);
+            if (stepsOf(names, i).isEmpty()) {
+                assigned.put(ordinal, values.bind(i, column));
+            } else {
+                ColumnPart part = partOf(ordinal, stepsOf(names, i), binder);
+                OutputColumn earlier = assigned.get(ordinal);
+                Expr old = earlier == null ? Literal.ofNull(column.type()) : earlier.expr();
+                assigned.put(ordinal, withPart(part, old, requireValue(values.bind(i, part.target()), node).expr(), placement));
+            }
         }
         for (WriteTarget level = target; level.base() != null; level = level.base()) {
             assigned = inBase(level, assigned, node);
@@ -203,17 +260,20 @@ public final class TargetTable {
 
     /** Binds a SET clause. {@code placement} translates each bound expression to the numbering of the plan. */
     List<ColumnValue> updateValues(
-            List<Assignment> assignments, ExpressionBinder binder, UnaryOperator<Expr> placement) {
+            List<Assignment> assignments, List<OutputColumn> oldRow, ExpressionBinder binder, UnaryOperator<Expr> placement) {
         // Values are placed, and therefore evaluated, in column order.
-        SortedMap<Integer, Supplier<OutputColumn>> row = new TreeMap<>();
+        SortedMap<Integer, List<UnaryOperator<@Nullable OutputColumn>>> row = new TreeMap<>();
+        Set<Integer> whole = new HashSet<>();
         for (Assignment assignment : assignments) {
             ValueBinder values = valuesOf(assignment, binder, placement);
             boolean placed = assignment.columns().size() > 1 && !(assignment.value() instanceof RowConstructor);
             for (int i = 0; i < assignment.columns().size(); i++) {
-                Identifier name = assignment.columns().get(i);
+                Identifier name = assignment.columns().get(i).column();
+ List<Expression> steps = assignment.columns().get(i).steps();
                 int named = NameResolver.requireColumn(target.relation(), name);
                 ColumnDef column = target.relation().columns().get(named);
-                OutputColumn value = values.bind(i, column);
+                ColumnPart part = partOf(named, steps, binder);
+                OutputColumn value = values.bind(i, part.target());
                 requireUpdatable(target, name);
                 int ordinal = target.tableOrdinal(named);
                 // The DEFAULT of a view's column is never that of the table.
@@ -221,16 +281,31 @@ public final class TargetTable {
                     throw errorAt(
                             name, ErrorCode.GENERATED_ALWAYS, "column \"" + name + "\" can only be updated to DEFAULT");
                 }
-                OutputColumn assigned =
-                        value == null ? OutputColumn.of("", DefaultBinder.bind(column, context)) : value;
-                if (row.put(ordinal, () -> placed ? assigned : assigned.map(placement)) != null) {
+                if (steps.isEmpty() ? !whole.add(ordinal) || row.containsKey(ordinal) : whole.contains(ordinal)) {
                     throw multipleAssignments(name.text(), name);
                 }
+                OutputColumn assigned = value == null && steps.isEmpty()
+                        ? OutputColumn.of("", DefaultBinder.bind(column, context))
+                        : requireValue(value, name);
+                row.computeIfAbsent(ordinal, unused -> new ArrayList<>()).add(earlier -> {
+                    OutputColumn result = placed ? assigned : assigned.map(placement);
+                    if (steps.isEmpty()) {
+                        return result;
+                    }
+                    Expr old = earlier == null ? placement.apply(oldRow.get(named).expr()) : earlier.expr();
+                    return withPart(part, old, result.expr(), placement);
+                });
             }
         }
-        return row.entrySet().stream()
-                .map(entry -> valueOf(entry.getKey(), entry.getValue().get()))
-                .toList();
+        List<ColumnValue> result = new ArrayList<>();
+        row.forEach((ordinal, changes) -> {
+            OutputColumn value = null;
+            for (UnaryOperator<@Nullable OutputColumn> change : changes) {
+                value = change.apply(value);
+            }
+            result.add(valueOf(ordinal, Objects.requireNonNull(value)));
+        });
+        return List.copyOf(result);
     }
 
     private ValueBinder valuesOf(Assignment assignment, ExpressionBinder binder, UnaryOperator<Expr> placement) {
