@@ -371,3 +371,25 @@ ALTER TABLE k ADD COLUMN n point2 DEFAULT '(m,)';
 SELECT * FROM k ORDER BY 1;
 --> (a,)|(a,)|a|(m,)
 --> (b,2020-01-01)|(a,)|b|(m,)
+
+-- Functions and comparisons
+CREATE TABLE person (first text, last text);
+CREATE TYPE names AS (a text, b text);
+INSERT INTO person VALUES ('Ann', 'Lee');
+--> COUNT 1
+CREATE FUNCTION whole(person) RETURNS text LANGUAGE sql AS $$ SELECT $1.first || ' ' || $1.last $$;
+CREATE VIEW people AS SELECT p.whole, (p).whole AS again, last(p) FROM person p;
+DROP FUNCTION whole;
+--> ERROR 2BP01
+ALTER TABLE person ADD age int;
+ALTER TABLE person RENAME TO member;
+SELECT * FROM people;
+--> Ann Lee|Ann Lee|Lee
+SELECT m.whole, m.nope FROM member m;
+--> ERROR 42703
+SELECT text(m) FROM member m;
+--> ERROR 42883
+SELECT ROW('a', 'b')::names = '(a,b)'::names, ROW('a', NULL)::names > ROW('a', 'b')::names;
+--> true|true
+SELECT ROW('Ann', 'Lee')::names = m FROM member m;
+--> ERROR 42804

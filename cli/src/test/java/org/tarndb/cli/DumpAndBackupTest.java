@@ -164,7 +164,9 @@ class DumpAndBackupTest {
         String time = csv("""
                         CREATE TYPE state AS ENUM ('open', 'paid');
                         CREATE TABLE customers (id int PRIMARY KEY);
-                        CREATE TABLE orders (id serial PRIMARY KEY, customer int REFERENCES customers, state state);
+                        CREATE TYPE note AS (author customers, line text);
+                        CREATE TABLE orders (id serial PRIMARY KEY, customer int REFERENCES customers, state state,
+                            note note DEFAULT ROW(ROW(1), 'a "b" \\'));
                         CREATE INDEX ON orders (state);
                         CREATE USER ann;
                         GRANT SELECT ON orders TO ann;

@@ -1,5 +1,6 @@
 package org.tarndb.jdbc;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -42,6 +43,18 @@ class PostgresTypesTest {
     @AfterEach
     void close() throws SQLException {
         connection.close();
+    }
+
+    @Test
+    void transfersCompositeValuesAsText() throws SQLException {
+        run(connection, "CREATE DOMAIN positive AS int CHECK (VALUE > 0)");
+        run(connection, "CREATE TYPE pair AS (n positive, day weekday)");
+        run(connection, "ALTER TABLE t ADD p pair, ADD ps pair[]");
+        ResultSet rows = store("p", "(1,MONDAY)");
+        assertEquals("(1,MONDAY)", rows.getObject(1));
+        assertEquals("pair", rows.getMetaData().getColumnTypeName(1));
+        assertEquals("(2,)", ((Object[]) store("ps", new String[] {"(2,)"}).getArray(1).getArray())[0]);
+        assertEquals("23514", assertThrows(SQLException.class, () -> store("p", "(0,)")).getSQLState());
     }
 
     private ResultSet query(String sql, Object... parameters) throws SQLException {

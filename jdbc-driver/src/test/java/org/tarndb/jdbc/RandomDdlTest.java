@@ -36,9 +36,12 @@ import org.tarndb.storage.testkit.PostgresServer;
 class RandomDdlTest {
     private static final int STATEMENTS = 70;
 
+    /** The outcome of a change to a row type that only PostgreSQL allows. */
+    private static final String LIMITATION = "0A000 row type";
+
     /**
      * Statements with placeholders: {@code $n} is a new name, and {@code $s} a schema. The others choose an existing
-     * table, relation, view, sequence, enum, domain, type or index. {@code $c} and {@code $k} are a column and a constraint of the
+     * table, relation, view, sequence, enum, domain, type, composite type, row type or index. {@code $c} and {@code $k} are a column and a constraint of the
      * latest table or relation. {@code $R} and {@code $C} repeat the latest relation and column.
      */
     private static final List<String> TEMPLATES = """
@@ -60,6 +63,17 @@ class RandomDdlTest {
             CREATE INDEX $n ON $t (($c IS NULL)) WHERE $c IS NOT NULL
             CREATE DOMAIN $s.$n AS int CHECK (VALUE IS NULL OR '1'::$d IS NULL OR currval('$q') > 0)
             CREATE VIEW $s.$n AS SELECT to_jsonb(a) AS $n FROM $r a
+            CREATE TYPE $s.$n AS ($n int, $n $y)
+            CREATE TYPE $s.$n AS ($n $w[], $n text)
+            CREATE VIEW $s.$n AS SELECT (NULL::$o).$c AS $n, a AS $n FROM $r a
+            ALTER TABLE $t ADD $n $w
+            ALTER TYPE $o ADD ATTRIBUTE $n $w
+            ALTER TYPE $o ALTER ATTRIBUTE $c TYPE bigint
+            ALTER TYPE $o RENAME ATTRIBUTE $c TO $n
+            ALTER TYPE $o DROP ATTRIBUTE $c
+            ALTER TYPE $o RENAME TO $n
+            COMMENT ON COLUMN $o.$c IS '$n'
+            DROP TYPE $o
             ALTER TABLE $t ADD $n $d[]
             ALTER TABLE $t ADD $n $y
             ALTER TABLE $t ADD $n $e DEFAULT 'x'
@@ -139,9 +153,9 @@ class RandomDdlTest {
                 WHERE oid >= 16384 AND relname NOT LIKE 'pg_toast%'
             UNION ALL SELECT '1259 ' || c.oid || ' ' || attnum || '|column ' || relname || '.' || attname || ' '
                     || format_type(atttypid, atttypmod) FROM pg_attribute JOIN pg_class c ON c.oid = attrelid
-                WHERE c.oid >= 16384 AND attnum > 0 AND NOT attisdropped AND relkind::text IN ('r', 'v')
+                WHERE c.oid >= 16384 AND attnum > 0 AND NOT attisdropped AND relkind::text IN ('c', 'r', 'v')
             UNION ALL SELECT '1247 ' || t.oid || ' 0|type ' || format_type(t.oid, NULL) FROM pg_type t
-                LEFT JOIN pg_type e ON e.oid = t.typelem WHERE t.oid >= 16384 AND coalesce(e.typrelid, t.typrelid) = 0
+                WHERE t.oid >= 16384
             UNION ALL SELECT '2606 ' || oid || ' 0|constraint ' || conname FROM pg_constraint
                 WHERE oid >= 16384 AND contype::text <> 'n'
             UNION ALL SELECT '2604 ' || oid || ' 0|default ' || adrelid::regclass::text || '.' || attname FROM pg_attrdef
@@ -246,6 +260,9 @@ class RandomDdlTest {
         if (outcome.startsWith("0A000") && sql.contains("DROP ")) {
             return false; // Unlike in PostgreSQL, a table must keep a column.
         }
+        if (outcome.equals(LIMITATION)) {
+            return false;
+        }
         String expected = execute(postgres, sql);
         assertEquals(expected, outcome, history::toString);
         if (outcome.equals("ok")) {
@@ -309,6 +326,8 @@ class RandomDdlTest {
                 case "S" -> query(tarn, "SELECT nspname FROM pg_namespace WHERE oid >= 16384");
                 case "t" -> query(tarn, RELATIONS + "('r')");
                 case "r" -> query(tarn, RELATIONS + "('r', 'v')");
+                case "o" -> query(tarn, RELATIONS + "('c')");
+                case "w" -> query(tarn, RELATIONS + "('r', 'v', 'c')");
                 case "R" -> List.of(relation);
                 case "C" -> List.of(column);
                 case "v" -> query(tarn, RELATIONS + "('v')");
@@ -329,7 +348,7 @@ class RandomDdlTest {
                 return null;
             }
             String choice = choices.stream().sorted().toList().get(random.nextInt(choices.size()));
-            relation = placeholder.group(1).matches("[tr]") ? choice : relation;
+            relation = placeholder.group(1).matches("[tro]") ? choice : relation;
             column = placeholder.group(1).equals("c") ? choice : column;
             placeholder.appendReplacement(sql, choice);
         }
@@ -342,6 +361,9 @@ class RandomDdlTest {
             statement.execute(sql);
             return "ok";
         } catch (SQLException e) {
+            if (!matches("(an index uses|selects field|row type of a view)", e.getMessage()).isEmpty()) {
+                return LIMITATION;
+            }
             return e.getSQLState() + " "
                     + matches("(?m)^\\s*(?:Detail: )?(.*) depends on", String.valueOf(e.getMessage()));
         }

@@ -1,5 +1,10 @@
 package org.tarndb.server;
 
+import org.postgresql.copy.CopyManager;
+import java.sql.Types;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.TestServer.assertState;
@@ -155,6 +160,23 @@ class JavaClientsTest {
             assertEquals(3, insert.executeQuery().getMetaData().getColumnCount());
         }
         assertEquals("sad,ok,ok", server.run("SELECT v FROM t ORDER BY id"));
+    }
+
+    @Test
+    void transfersCompositeValues() throws SQLException, IOException {
+        server.run("CREATE TYPE pair AS (n int, s varchar(3)); CREATE TABLE p (one pair, many pair[])");
+        try (Connection connection = server.connect("prepareThreshold=1&stringtype=unspecified");
+                PreparedStatement insert = connection.prepareStatement("INSERT INTO p VALUES (?, ?) RETURNING one")) {
+            insert.setString(1, "(1,a b)");
+            insert.setString(2, "{\"(2,)\",NULL}");
+            assertEquals(Types.STRUCT, insert.executeQuery().getMetaData().getColumnType(1));
+            CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+            ByteArrayOutputStream binary = new ByteArrayOutputStream();
+            copy.copyOut("COPY p TO STDOUT (FORMAT binary)", binary);
+            copy.copyIn("COPY p FROM STDIN (FORMAT binary)", new ByteArrayInputStream(binary.toByteArray()));
+        }
+        assertEquals(
+                "2", server.run("SELECT count(*) FROM p WHERE one::text || many::text = '(1,\"a b\"){\"(2,)\",NULL}'"));
     }
 
     @Test

@@ -434,7 +434,7 @@ WHITESPACE: [ \t\r\n\f\u00A0\uFEFF]+ -> channel(HIDDEN);
 // Invalid input is tokenized too, so that the parser can report a specific error.
 UNCLOSED_STRING: [XBN]? '\'' (~'\'' | '\'\'')* | 'E\'' (~['\\] | '\'\'' | '\\' .)*;
 UNCLOSED_IDENTIFIER: '"' (~'"' | '""')*;
-MALFORMED_NUMBER: '$'? DECIMAL LETTER (LETTER | DIGIT)*;
+MALFORMED_NUMBER: ('$' DIGITS | DECIMAL) LETTER (LETTER | DIGIT)*;
 UNKNOWN_CHARACTER: .;
 
 fragment QUOTED: SEGMENT (CONTINUATION SEGMENT)*;

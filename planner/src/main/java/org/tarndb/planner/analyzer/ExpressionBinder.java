@@ -156,6 +156,10 @@ public final class ExpressionBinder {
         List<OutputColumn> fields = relation == null ? OutputColumn.fieldsOf(row) : columnsOf(relation, node);
         if (node.field() != null) {
             OutputColumn field = RowScope.find(fields, node.field());
+            OutputColumn computed = field == null ? computedField(node, node.operand(), node.field()) : null;
+            if (computed != null) {
+                return List.of(computed);
+            }
             if (field == null) {
                 throw errorAt(node.field(), ErrorCode.UNDEFINED_COLUMN, "row has no field \"" + node.field() + "\"");
             }
@@ -215,7 +219,7 @@ public final class ExpressionBinder {
     /** Binds a value with its label and domain. See {@link #bindAssigned} if it has a target. */
     public OutputColumn bindItem(Expression node, @Nullable ColumnDef target) {
         if (target == null && node instanceof ColumnReference reference) {
-            return column(reference.name());
+            return column(reference);
         }
         Expr value = target == null ? bindOperand(node) : bindAssigned(node, target);
         return OutputColumn.of(target == null ? ColumnLabels.of(node, subqueryLabels) : target.name(), value)
@@ -240,12 +244,25 @@ public final class ExpressionBinder {
         return columns;
     }
 
-    OutputColumn column(QualifiedName name) {
+    OutputColumn column(ColumnReference node) {
+        QualifiedName name = node.name();
         OutputColumn variable = variable(name);
         if (variable != null) {
             return variable;
         }
-        OutputColumn column = scope.column(name);
+        OutputColumn column;
+        try {
+            column = scope.column(name);
+        } catch (TarnException e) {
+            QualifiedName table = name.qualifier();
+            OutputColumn computed = e.code() == ErrorCode.UNDEFINED_COLUMN && table != null
+                    ? computedField(node, new WholeRow(table, node.position()), name.last())
+                    : null;
+            if (computed == null) {
+                throw e;
+            }
+            return computed;
+        }
         if (column != null) {
             context.references().add(column.column());
             return column;
@@ -257,6 +274,23 @@ public final class ExpressionBinder {
         throw qualifier == null
                 ? RowScope.undefinedColumn(name, Objects.requireNonNullElse(scope.columns(null), List.of()))
                 : missingTable(qualifier);
+    }
+
+    /** Binds {@code row.f} as the call {@code f(row)}. Returns null if no stored function accepts the row. */
+    private @Nullable OutputColumn computedField(Expression node, Expression row, Identifier name) {
+        FunctionCall call = FunctionCall.of(name, List.of(row));
+        if (RoutineBinder.of(context, call) == null) {
+            return null;
+        }
+        try {
+            context.references().addEquivalent(node, call);
+            return bindItem(call, null);
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.UNDEFINED_FUNCTION) {
+                throw e;
+            }
+            return null;
+        }
     }
 
     private @Nullable OutputColumn variable(QualifiedName name) {

@@ -132,7 +132,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitColumnReference(ColumnReference node) {
-        return reference(node, binder.column(node.name()));
+        return reference(node, binder.column(node));
     }
 
     private Expr reference(Expression node, OutputColumn column) {
@@ -292,11 +292,12 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                     OutputColumn.fieldsOf(bound.get(0)), node.name().last());
             if (field != null && node.name().isSimple() && !exists(function, bound)) {
                 context.references().addField(bound.get(0).type(), function);
+                context.references().addEquivalent(node, new FieldSelection(arguments.get(0), node.name().last(), node.position()));
                 return field.expr();
             }
         }
         SqlType target = bound.size() == 1 && names.isEmpty() ? castTarget(function) : null;
-        if (target != null && Casts.exists(bound.get(0).type(), target)) {
+        if (target != null && bound.get(0).type().kind() != TypeKind.ROW && Casts.exists(bound.get(0).type(), target)) {
             return cast(bound.get(0), target);
         }
         Expr call = context.call(context.resolve(function, bound, names), bound);
@@ -522,8 +523,12 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitSlice(Slice node) {
+        Expr array = subscripted(node.operand());
+        if (array.type().kind() != TypeKind.ARRAY) {
+            throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, "cannot slice type " + array.type());
+        }
         List<Expr> operands =
-                List.of(subscripted(node.operand()), index(node.lower(), 0), index(node.upper(), Integer.MAX_VALUE));
+                List.of(array, index(node.lower(), 0), index(node.upper(), Integer.MAX_VALUE));
         return withDomain(node, "[:]", List.of(node.operand()), context.call("[:]", operands));
     }
 

@@ -87,6 +87,11 @@ public final class References {
                         .toList());
     }
 
+    /** Records the form in which stored SQL must write an expression. */
+    void addEquivalent(Expression node, Expression equivalent) {
+        expansions.put(node, List.of(equivalent));
+    }
+
     void addWholeRow(List<OutputColumn> columns) {
         wholeRowColumns.addAll(columns);
     }

@@ -236,6 +236,11 @@ final class OverloadResolver {
             // Rows of different named types are compared as records.
             common = Coercions.findCommonType(
                     types.stream().map(type -> SqlType.row(type.fields())).toList());
+            if (common == null) {
+                throw new TarnException(
+                        ErrorCode.DATATYPE_MISMATCH,
+                        "cannot compare dissimilar row types " + types.get(0) + " and " + types.get(1));
+            }
         }
         if (common == null || !common.isComparable()) {
             throw undefined();

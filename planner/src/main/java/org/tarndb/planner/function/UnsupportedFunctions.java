@@ -23,6 +23,8 @@ final class UnsupportedFunctions {
             "this PostgreSQL function",
             "pg_\\w+|txid_\\w+|has_\\w+_privilege|to_reg\\w+|hashtext\\w*|parse_ident"
                     + "|erfc?|l?gamma|array_(sample|shuffle)|timeofday|to_ascii",
+            "the comparison of rows by their binary images",
+            "\\*(=|<>|<=?|>=?)",
             "XML",
             "xml\\w+|xpath\\w*");
 

@@ -17,14 +17,16 @@ class PublishedTypesSqlTest {
     @Test
     void snapshotMatchesTableAfterEachChange() throws SQLException {
         try (SqlClient sql = new SqlClient()) {
-            sql.run("CREATE TYPE mood AS ENUM ('sad', 'ok')", """
+            sql.run("CREATE TYPE mood AS ENUM ('sad', 'ok')", "CREATE TYPE pair AS (m mood, n int)", """
                     CREATE TABLE t (n numeric, m mood, ms mood[], i interval, j json, b jsonb, r real[],
-                        at timestamptz, d numeric(5, 2), PRIMARY KEY (m, n))""");
+                        at timestamptz, d numeric(5, 2), p pair, PRIMARY KEY (m, n))""");
             for (String change : List.of(
                     "INSERT INTO t (n, m) SELECT g, 'ok' FROM generate_series(2, 50) g",
                     "INSERT INTO t VALUES (1.0, 'sad', '{ok}', '1 mon', '[ 1]', '1.0', '{0.1}', 'infinity', 1)",
                     "UPDATE t SET n = 1.00, i = '30 days', b = '1.00' WHERE n = 1",
                     "DELETE FROM t WHERE n = 10",
+                    "UPDATE t SET p.m = 'ok', p.n = n",
+                    "ALTER TYPE pair ADD ATTRIBUTE added date",
                     "ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'",
                     "ALTER TABLE t ALTER r TYPE float8[]",
                     "ALTER TABLE t ALTER d TYPE numeric",
