@@ -1,9 +1,9 @@
 package org.tarndb.jdbc;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.run;
@@ -53,8 +53,12 @@ class PostgresTypesTest {
         ResultSet rows = store("p", "(1,MONDAY)");
         assertEquals("(1,MONDAY)", rows.getObject(1));
         assertEquals("pair", rows.getMetaData().getColumnTypeName(1));
-        assertEquals("(2,)", ((Object[]) store("ps", new String[] {"(2,)"}).getArray(1).getArray())[0]);
-        assertEquals("23514", assertThrows(SQLException.class, () -> store("p", "(0,)")).getSQLState());
+        assertEquals(
+                "(2,)",
+                ((Object[]) store("ps", new String[] {"(2,)"}).getArray(1).getArray())[0]);
+        assertEquals(
+                "23514",
+                assertThrows(SQLException.class, () -> store("p", "(0,)")).getSQLState());
     }
 
     private ResultSet query(String sql, Object... parameters) throws SQLException {

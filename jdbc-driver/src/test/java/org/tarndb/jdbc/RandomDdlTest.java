@@ -361,7 +361,8 @@ class RandomDdlTest {
             statement.execute(sql);
             return "ok";
         } catch (SQLException e) {
-            if (!matches("(an index uses|selects field|row type of a view)", e.getMessage()).isEmpty()) {
+            if (!matches("(an index uses|selects field|row type of a view)", e.getMessage())
+                    .isEmpty()) {
                 return LIMITATION;
             }
             return e.getSQLState() + " "

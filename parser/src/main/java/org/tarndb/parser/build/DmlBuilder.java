@@ -1,18 +1,16 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.grammar.TarnParser.ColumnTargetContext;
-import org.tarndb.parser.grammar.TarnParser.TargetListContext;
-import org.tarndb.parser.ast.expression.ColumnReference;
-import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.statement.ColumnTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.Assignment;
+import org.tarndb.parser.ast.statement.ColumnTarget;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.Insert.ConflictClause;
@@ -25,6 +23,7 @@ import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.parser.grammar.TarnParser.AssignableContext;
 import org.tarndb.parser.grammar.TarnParser.AssignmentContext;
 import org.tarndb.parser.grammar.TarnParser.AssignmentListContext;
+import org.tarndb.parser.grammar.TarnParser.ColumnTargetContext;
 import org.tarndb.parser.grammar.TarnParser.ConflictClauseContext;
 import org.tarndb.parser.grammar.TarnParser.ConflictTargetContext;
 import org.tarndb.parser.grammar.TarnParser.DeleteContext;
@@ -36,6 +35,7 @@ import org.tarndb.parser.grammar.TarnParser.MergeInsertContext;
 import org.tarndb.parser.grammar.TarnParser.MultipleSourceContext;
 import org.tarndb.parser.grammar.TarnParser.OverridingContext;
 import org.tarndb.parser.grammar.TarnParser.ReturningContext;
+import org.tarndb.parser.grammar.TarnParser.TargetListContext;
 import org.tarndb.parser.grammar.TarnParser.UpdateContext;
 
 /** Builder for INSERT, UPDATE, DELETE and MERGE. */
@@ -90,7 +90,9 @@ final class DmlBuilder {
     }
 
     private List<ColumnTarget> targets(@Nullable TargetListContext context) {
-        return context == null ? List.of() : context.columnTarget().stream().map(this::target).toList();
+        return context == null
+                ? List.of()
+                : context.columnTarget().stream().map(this::target).toList();
     }
 
     private ColumnTarget target(ColumnTargetContext context) {

@@ -1,15 +1,15 @@
 package org.tarndb.parser.print;
 
-import org.tarndb.parser.ast.expression.FieldSelection;
-import org.tarndb.parser.ast.expression.Slice;
-import org.tarndb.parser.ast.expression.Subscript;
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.statement.ColumnTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.Slice;
+import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.Assignment;
+import org.tarndb.parser.ast.statement.ColumnTarget;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Insert;
@@ -120,7 +120,11 @@ final class DmlPrinter {
             if (step instanceof Subscript subscript) {
                 out.add("[").expression(subscript.index()).add("]");
             } else if (step instanceof Slice slice) {
-                out.add("[").clause("", slice.lower()).add(":").clause("", slice.upper()).add("]");
+                out.add("[")
+                        .clause("", slice.lower())
+                        .add(":")
+                        .clause("", slice.upper())
+                        .add("]");
             } else if (step instanceof FieldSelection selection && selection.field() != null) {
                 out.add(".").name(selection.field());
             } else {

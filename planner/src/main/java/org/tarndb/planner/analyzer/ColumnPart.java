@@ -67,7 +67,10 @@ public final class ColumnPart {
         if (row.kind() != TypeKind.ROW) {
             throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, problem + "its type " + row + " is not a composite type");
         }
-        int position = row.fields().stream().map(SqlType.Field::name).toList().indexOf(node.field().text());
+        int position = row.fields().stream()
+                .map(SqlType.Field::name)
+                .toList()
+                .indexOf(node.field().text());
         if (position < 0) {
             throw errorAt(node, ErrorCode.UNDEFINED_COLUMN, problem + "type " + row + " has no such field");
         }

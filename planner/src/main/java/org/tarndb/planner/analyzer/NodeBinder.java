@@ -292,12 +292,17 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                     OutputColumn.fieldsOf(bound.get(0)), node.name().last());
             if (field != null && node.name().isSimple() && !exists(function, bound)) {
                 context.references().addField(bound.get(0).type(), function);
-                context.references().addEquivalent(node, new FieldSelection(arguments.get(0), node.name().last(), node.position()));
+                context.references()
+                        .addEquivalent(
+                                node,
+                                new FieldSelection(arguments.get(0), node.name().last(), node.position()));
                 return field.expr();
             }
         }
         SqlType target = bound.size() == 1 && names.isEmpty() ? castTarget(function) : null;
-        if (target != null && bound.get(0).type().kind() != TypeKind.ROW && Casts.exists(bound.get(0).type(), target)) {
+        if (target != null
+                && bound.get(0).type().kind() != TypeKind.ROW
+                && Casts.exists(bound.get(0).type(), target)) {
             return cast(bound.get(0), target);
         }
         Expr call = context.call(context.resolve(function, bound, names), bound);
@@ -527,8 +532,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (array.type().kind() != TypeKind.ARRAY) {
             throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, "cannot slice type " + array.type());
         }
-        List<Expr> operands =
-                List.of(array, index(node.lower(), 0), index(node.upper(), Integer.MAX_VALUE));
+        List<Expr> operands = List.of(array, index(node.lower(), 0), index(node.upper(), Integer.MAX_VALUE));
         return withDomain(node, "[:]", List.of(node.operand()), context.call("[:]", operands));
     }
 

@@ -5,7 +5,16 @@ import org.tarndb.planner.function.Function.Volatility;
 
 /** An expression that supplies its own traversal and evaluator. */
 public sealed interface CompositeExpr extends Expr
-        permits AnyElement, DomainCheck, FieldChecks, KeyLimit, Let, Let.Variable, PartAssignment, RowField, RowValue, Subquery {
+        permits AnyElement,
+                DomainCheck,
+                FieldChecks,
+                KeyLimit,
+                Let,
+                Let.Variable,
+                PartAssignment,
+                RowField,
+                RowValue,
+                Subquery {
     List<Expr> children();
 
     /** Returns a copy with other children of the same types. */

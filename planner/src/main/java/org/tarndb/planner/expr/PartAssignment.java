@@ -72,7 +72,8 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
 
     @Override
     public CompiledExpr compile() {
-        List<CompiledExpr> checks = ExprCompiler.compileAll(steps.stream().map(Step::check).toList());
+        List<CompiledExpr> checks =
+                ExprCompiler.compileAll(steps.stream().map(Step::check).toList());
         return new RowWiseEvaluator(this, (values, context) -> {
             Object result = Objects.requireNonNull(new Evaluation(values, checks, context).assign(values[0], 0));
             ResultSize.checkHeapBytes(type().heapBytes(result));
@@ -124,8 +125,11 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
         }
 
         private @Nullable Object part(@Nullable Object old, int level) {
-            ColumnVector part = ColumnVector.constant(steps.get(level).type.representation(), assign(old, level + 1), 1);
-            return checks.get(level).evaluate(Batch.of(new ColumnVector[] {part}, 1), context).get(0);
+            ColumnVector part =
+                    ColumnVector.constant(steps.get(level).type.representation(), assign(old, level + 1), 1);
+            return checks.get(level)
+                    .evaluate(Batch.of(new ColumnVector[] {part}, 1), context)
+                    .get(0);
         }
 
         private Object subscript(int index) {
@@ -205,7 +209,8 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
     private static void requireLowerBound(List<?> array, long subscript) {
         if (subscript < 1 || (array.isEmpty() && subscript > 1)) {
             throw new TarnException(
-                            ErrorCode.FEATURE_NOT_SUPPORTED, "an array with a lower bound other than 1 is not supported")
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "an array with a lower bound other than 1 is not supported")
                     .withDetail("The assignment would make " + subscript + " the first subscript.");
         }
     }

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.Expression;

@@ -48,7 +48,8 @@ public record Merge(
         }
 
         /** {@code INSERT [(columns)] VALUES (...)}. */
-        record MergeInsert(List<ColumnTarget> columns, Overriding overriding, List<Expression> values, Position position)
+        record MergeInsert(
+                List<ColumnTarget> columns, Overriding overriding, List<Expression> values, Position position)
                 implements MergeAction {
             public MergeInsert {
                 columns = List.copyOf(columns);

@@ -54,7 +54,6 @@ import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef.CheckOption;
@@ -184,7 +183,14 @@ public final class DmlPlanner {
         return new Action(
                 Action.Kind.INSERT,
                 RowExpr.TRUE,
-                target.insertValues(node.columns(), node.overriding(), width, values, subscriptBinder(), UnaryOperator.identity(), row));
+                target.insertValues(
+                        node.columns(),
+                        node.overriding(),
+                        width,
+                        values,
+                        subscriptBinder(),
+                        UnaryOperator.identity(),
+                        row));
     }
 
     private ExpressionBinder subscriptBinder() {
@@ -195,7 +201,8 @@ public final class DmlPlanner {
         Action action = new Action(Action.Kind.NOTHING, RowExpr.TRUE, List.of());
         if (!clause.updates().isEmpty()) {
             ExpressionBinder binder = planner.binder(scope.withExcluded(), "ON CONFLICT");
-            List<ColumnValue> values = target.updateValues(clause.updates(), scope.target().columns(), binder, scope::beforeChange);
+            List<ColumnValue> values =
+                    target.updateValues(clause.updates(), scope.target().columns(), binder, scope::beforeChange);
             action = new Action(
                     Action.Kind.UPDATE,
                     clause.where() == null
@@ -222,7 +229,8 @@ public final class DmlPlanner {
                 (scope, binder) -> List.of(new Action(
                         Action.Kind.UPDATE,
                         RowExpr.TRUE,
-                        target.updateValues(node.assignments(), scope.target().columns(), binder, scope::computeInSource))));
+                        target.updateValues(
+                                node.assignments(), scope.target().columns(), binder, scope::computeInSource))));
     }
 
     private TableModify delete(Delete node) {

@@ -85,7 +85,9 @@ record MergeBinder(QueryPlanner planner, TargetTable target, ModifyScope scope) 
                             insert.overriding(),
                             insert.values().size(),
                             TargetTable.valuesOf(insert.values(), binder, scope::beforeChange),
-binder, scope::beforeChange, insert));
+                            binder,
+                            scope::beforeChange,
+                            insert));
         }
         return new Action(
                 branch.action() instanceof MergeAction.MergeDelete ? Action.Kind.DELETE : Action.Kind.NOTHING,

@@ -1,23 +1,17 @@
 package org.tarndb.planner.analyzer.dml;
 
-import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.expr.PartAssignment;
-import org.tarndb.planner.analyzer.ColumnPart;
-import java.util.HashSet;
-import org.tarndb.parser.ast.statement.ColumnTarget;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +23,10 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.ScalarSubquery;
 import org.tarndb.parser.ast.statement.Assignment;
+import org.tarndb.parser.ast.statement.ColumnTarget;
 import org.tarndb.parser.ast.statement.Insert.Overriding;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ColumnPart;
 import org.tarndb.planner.analyzer.DefaultBinder;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
@@ -46,6 +42,8 @@ import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.PartAssignment;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -157,7 +155,9 @@ public final class TargetTable {
     /** Returns a column's value with one more part assigned. Each assignment nests the previous one. */
     private static OutputColumn withPart(ColumnPart part, Expr old, Expr value, UnaryOperator<Expr> placement) {
         int depth = 0;
-        for (Expr inner = old; inner instanceof PartAssignment earlier; inner = earlier.children().get(0)) {
+        for (Expr inner = old;
+                inner instanceof PartAssignment earlier;
+                inner = earlier.children().get(0)) {
             BindContext.checkLimit(++depth, BindContext.MAX_DEPTH, "assignments to one column");
         }
         return OutputColumn.of("", part.assign(old, value, placement));
@@ -171,7 +171,13 @@ public final class TargetTable {
      * @param binder binds the subscripts in the column list, which {@code placement} then translates
      */
     List<ColumnValue> insertValues(
-            List<ColumnTarget> names, Overriding overriding, int width, ValueBinder values, ExpressionBinder binder, UnaryOperator<Expr> placement, Node node) {
+            List<ColumnTarget> names,
+            Overriding overriding,
+            int width,
+            ValueBinder values,
+            ExpressionBinder binder,
+            UnaryOperator<Expr> placement,
+            Node node) {
         List<Integer> ordinals = ordinalsOf(names);
         if (width > ordinals.size() || width < names.size()) {
             throw errorAt(
@@ -191,7 +197,14 @@ public final class TargetTable {
                 ColumnPart part = partOf(ordinal, stepsOf(names, i), binder);
                 OutputColumn earlier = assigned.get(ordinal);
                 Expr old = earlier == null ? Literal.ofNull(column.type()) : earlier.expr();
-                assigned.put(ordinal, withPart(part, old, requireValue(values.bind(i, part.target()), node).expr(), placement));
+                assigned.put(
+                        ordinal,
+                        withPart(
+                                part,
+                                old,
+                                requireValue(values.bind(i, part.target()), node)
+                                        .expr(),
+                                placement));
             }
         }
         for (WriteTarget level = target; level.base() != null; level = level.base()) {
@@ -260,7 +273,10 @@ public final class TargetTable {
 
     /** Binds a SET clause. {@code placement} translates each bound expression to the numbering of the plan. */
     List<ColumnValue> updateValues(
-            List<Assignment> assignments, List<OutputColumn> oldRow, ExpressionBinder binder, UnaryOperator<Expr> placement) {
+            List<Assignment> assignments,
+            List<OutputColumn> oldRow,
+            ExpressionBinder binder,
+            UnaryOperator<Expr> placement) {
         // Values are placed, and therefore evaluated, in column order.
         SortedMap<Integer, List<UnaryOperator<@Nullable OutputColumn>>> row = new TreeMap<>();
         Set<Integer> whole = new HashSet<>();
@@ -269,7 +285,7 @@ public final class TargetTable {
             boolean placed = assignment.columns().size() > 1 && !(assignment.value() instanceof RowConstructor);
             for (int i = 0; i < assignment.columns().size(); i++) {
                 Identifier name = assignment.columns().get(i).column();
- List<Expression> steps = assignment.columns().get(i).steps();
+                List<Expression> steps = assignment.columns().get(i).steps();
                 int named = NameResolver.requireColumn(target.relation(), name);
                 ColumnDef column = target.relation().columns().get(named);
                 ColumnPart part = partOf(named, steps, binder);
@@ -292,7 +308,8 @@ public final class TargetTable {
                     if (steps.isEmpty()) {
                         return result;
                     }
-                    Expr old = earlier == null ? placement.apply(oldRow.get(named).expr()) : earlier.expr();
+                    Expr old =
+                            earlier == null ? placement.apply(oldRow.get(named).expr()) : earlier.expr();
                     return withPart(part, old, result.expr(), placement);
                 });
             }
