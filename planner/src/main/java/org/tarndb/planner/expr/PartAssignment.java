@@ -200,7 +200,7 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
         return array ? new Json.JsonArray(List.of()) : Json.JsonObject.of(Map.of());
     }
 
-    private static <T extends @Nullable Object> void extend(List<T> list, long size, T filler) {
+    private static <T> void extend(List<@Nullable T> list, long size, @Nullable T filler) {
         ResultSize.checkHeapBytes(size * Long.BYTES);
         list.addAll(Collections.nCopies((int) Math.max(0, size - list.size()), filler));
     }
