@@ -103,6 +103,8 @@ sessionAction
     | DECLARE identifier (INSENSITIVE | NO SCROLL)* CURSOR ((WITH | WITHOUT) HOLD)? FOR query # declareCursor
     | (FETCH | MOVE) (NEXT | FORWARD? (EXACT_NUMBER | ALL)?) (FROM | IN)? identifier          # fetchCursor
     | CLOSE (identifier | ALL)                                                                # closeCursor
+    | NOTIFY identifier (COMMA STRING)?                                                       # notifyChannel
+    | LISTEN identifier                                                                       # listen
     | UNLISTEN (identifier | STAR)                                                            # unlisten
     | DISCARD (ALL | PLANS | SEQUENCES | TEMP | TEMPORARY)                                    # discard
     ;

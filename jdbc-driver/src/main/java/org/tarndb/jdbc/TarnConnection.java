@@ -33,12 +33,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.convert.ArrayValue;
 import org.tarndb.jdbc.convert.BinaryLob;
 import org.tarndb.jdbc.convert.TextLob;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.planner.api.Notification;
+import org.tarndb.planner.api.NotificationInbox;
+import org.tarndb.planner.api.NotificationListener;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.TableInfo;
@@ -46,7 +50,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.metrics.Metrics;
 
 /** A JDBC connection backed by one {@link Session}. The package documentation describes thread safety. */
-final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, TransactionProbe, MetricsProbe {
+final class TarnConnection
+        implements Connection, JdbcWrapper, CopyStreams, TransactionProbe, MetricsProbe, Notifications {
     private static final String ISOLATION_SETTING = "transaction_isolation";
 
     /** The SQLSTATE for "option value changed" (ISO/IEC 9075-3). */
@@ -219,6 +224,25 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, Tran
                 scrollable,
                 holdability,
                 KeyColumns.prepare(EscapeTranslator.translate(sql), keys, session::prepare)));
+    }
+
+    @Override
+    public void setNotificationListener(NotificationListener listener) throws SQLException {
+        runLocked(() -> session.setNotificationListener(listener));
+    }
+
+    @Override
+    public List<Notification> pollNotifications() throws SQLException {
+        return callLocked(() -> {
+            NotificationInbox inbox = session.notifications();
+            if (!session.isOpen()) {
+                throw SqlErrors.of(ErrorCode.CONNECTION_CLOSED, "connection is closed");
+            }
+            return Stream.generate(inbox::poll)
+                    .limit(inbox.backlog())
+                    .filter(Objects::nonNull)
+                    .toList();
+        });
     }
 
     @Override

@@ -25,10 +25,10 @@ final class UnsupportedFeatures {
     /** Patterns for the start of a statement. */
     private static final List<Feature> STATEMENTS = List.of(
             new Feature("(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:TRUSTED |PROCEDURAL )*" + OBJECTS, "$1 $2"),
-            new Feature("(CLUSTER|LISTEN|LOAD)", "$1"),
+            new Feature("(CLUSTER|LOAD)", "$1"),
             new Feature("DECLARE \\S+ (?:\\w+SENSITIVE )?(SCROLL|BINARY)", "a $1 cursor"),
             new Feature("(FETCH|MOVE) (PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|BACKWARD|-)", "$1 $2"),
-            new Feature("(NOTIFY|PREPARE TRANSACTION|SECURITY LABEL)", "$1"),
+            new Feature("(PREPARE TRANSACTION|SECURITY LABEL)", "$1"),
             new Feature("(IMPORT FOREIGN SCHEMA|REFRESH MATERIALIZED VIEW|COMMIT PREPARED|ROLLBACK PREPARED)", "$1"),
             new Feature("(SET TRANSACTION SNAPSHOT|REINDEX (?:DATABASE|SCHEMA))", "$1"),
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ (TO|FROM)", "role membership"),

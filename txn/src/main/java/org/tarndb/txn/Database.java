@@ -35,6 +35,7 @@ import org.tarndb.txn.job.Jobs;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.SessionMemory;
+import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.recovery.RecoveredDatabase;
 import org.tarndb.txn.replica.ReplicatedLog;
 import org.tarndb.txn.schema.TemporarySchemas;
@@ -272,6 +273,10 @@ public final class Database implements AutoCloseable {
     /** Returns why writes are rejected (journal failure or shutdown), or null if they are accepted. */
     public @Nullable TarnException writeError() {
         return runtime.pipeline.writeError();
+    }
+
+    public NotificationQueue notifications() {
+        return runtime.context.notifications;
     }
 
     /** Returns the versions retained for time travel. */

@@ -30,6 +30,7 @@ import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.Jobs;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.schema.OnlineChanges;
 import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.RowEvaluator;
@@ -464,6 +465,12 @@ public final class Transaction {
         return active && writing && context.locks.tryAcquire(state.owner(), key, mode);
     }
 
+    /** Adds LISTEN, UNLISTEN or NOTIFY, which takes effect when the commit is confirmed. Throws LIMIT_EXCEEDED. */
+    public void addNotification(NotificationQueue.Action action) {
+        requireActive();
+        state.addNotification(action);
+    }
+
     /** Records that the running statement has had an effect that a restart would repeat. */
     public void onSideEffect() {
         state.onSideEffect();
@@ -505,12 +512,15 @@ public final class Transaction {
             rollback();
             throw e;
         }
+        NotificationQueue.Batch notifications = state.notifications();
+        // A quorum must confirm that this node is still the leader, to which all listeners are connected.
+        journalsOutcome |= notifications != null && context.pipeline.isReplicated() && notifications.needsLeader();
         LongAdder outcome = context.aborts;
+        boolean own = false;
         try {
             Changes changes = state.changes();
             DatabaseVersion before = context.pipeline.confirmed();
             PendingCommit commit = prepareAndFlush();
-            boolean own = false;
             if (commit != null) {
                 own = commit.transactionId() == state.id();
                 awaitConfirmed(commit, own);
@@ -525,6 +535,9 @@ public final class Transaction {
             }
             outcome = context.commits;
         } finally {
+            if (!own) {
+                state.decideNotifications(outcome == context.commits);
+            }
             pin.close();
             state.releaseMemory();
             count(outcome);
@@ -658,6 +671,7 @@ public final class Transaction {
     public void rollback() {
         if (active) {
             state.clear();
+            state.decideNotifications(false);
             removeUndoneJobs(); // Other DDL would otherwise get the locks and still find the jobs.
             end();
             pin.close();

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.catalog.IndexDef;
@@ -18,6 +21,7 @@ import org.tarndb.txn.SimulatedCluster.Commit;
 import org.tarndb.txn.SimulatedCluster.Node;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.ManualBuild;
+import org.tarndb.txn.notify.NotificationQueue;
 
 /**
  * Repeats the limbo scenarios of {@link TarantoolScenariosTest} with a leader that steps down while its unique build is
@@ -58,6 +62,41 @@ class StepDownScenariosTest {
                                     .strip());
                 }
             }
+        }
+    }
+
+    @Test
+    void deliversNotificationsOfConfirmedCommitsInOrder() {
+        try (SimulatedCluster cluster = new SimulatedCluster(ONE_ROW_STEPS)) {
+            Node leader = cluster.leader();
+            NotificationQueue queue = leader.db.database.notifications();
+            NotificationQueue.Subscriber subscriber = queue.new Subscriber(1);
+            cluster.write((db, transaction) ->
+                    transaction.addNotification(new NotificationQueue.Subscription(subscriber, "c", true)));
+            List<Commit> commits = new ArrayList<>();
+            for (String writes : List.of("1:1", "", "2:2", "3:3", "")) {
+                commits.add(leader.prepare((db, transaction) -> {
+                    transaction.addNotification(new NotificationQueue.Message("c", writes, 2));
+                    if (!writes.isEmpty()) {
+                        write(db, transaction, writes);
+                    }
+                }));
+                assertTrue(cluster.append());
+                if (writes.equals("2:2")) {
+                    assertEquals(0, subscriber.backlog());
+                    cluster.commit();
+                    leader.catchUp();
+                }
+            }
+            leader.stepDown();
+            commits.subList(3, 5).forEach(commit -> assertEquals(ErrorCode.OUTCOME_UNKNOWN, commit.error()));
+            assertEquals(
+                    List.of("1:1", "", "2:2"),
+                    Stream.generate(subscriber::poll)
+                            .takeWhile(Objects::nonNull)
+                            .map(NotificationQueue.Message::payload)
+                            .toList());
+            assertEquals(0, queue.usage());
         }
     }
 

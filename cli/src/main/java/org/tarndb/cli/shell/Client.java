@@ -19,6 +19,7 @@ import org.tarndb.cli.shell.input.ScriptReader;
 import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.shell.output.Progress;
 import org.tarndb.cli.shell.output.ResultRows;
+import org.tarndb.planner.api.Notification;
 
 /** The shell's connection. It runs one statement at a time, which any thread may cancel. */
 final class Client implements AutoCloseable {
@@ -137,6 +138,10 @@ final class Client implements AutoCloseable {
             output.status(entry.tag(statement.getLargeUpdateCount()));
         }
         printWarnings(statement.getWarnings());
+        for (Notification received : driver.notifications(connection)) {
+            output.notice("Notification \"" + received.channel() + "\" from session " + received.processId()
+                    + (received.payload().isEmpty() ? "" : ": " + received.payload()));
+        }
     }
 
     private void printWarnings(@Nullable SQLWarning first) {

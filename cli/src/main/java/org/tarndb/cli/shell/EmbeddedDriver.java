@@ -5,13 +5,16 @@ import java.io.Writer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.shell.output.Progress;
 import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.jdbc.CopyStreams;
 import org.tarndb.jdbc.JobWatcher;
+import org.tarndb.jdbc.Notifications;
 import org.tarndb.jdbc.TransactionProbe;
+import org.tarndb.planner.api.Notification;
 
 /** The shell's access to a database in its own process. */
 record EmbeddedDriver(DatabaseUrl url) implements ShellDriver {
@@ -34,6 +37,11 @@ record EmbeddedDriver(DatabaseUrl url) implements ShellDriver {
     @Override
     public boolean inTransaction(Connection connection) throws SQLException {
         return connection.unwrap(TransactionProbe.class).inTransaction();
+    }
+
+    @Override
+    public List<Notification> notifications(Connection connection) throws SQLException {
+        return connection.unwrap(Notifications.class).pollNotifications();
     }
 
     @Override

@@ -7,8 +7,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.List;
 import java.util.ServiceLoader;
 import org.tarndb.cli.shell.output.Progress;
+import org.tarndb.planner.api.Notification;
 
 /** The operations of the shell that standard JDBC lacks, for one embedded or remote database. */
 public interface ShellDriver {
@@ -41,6 +43,9 @@ public interface ShellDriver {
     boolean isOpen(Connection connection) throws SQLException;
 
     boolean inTransaction(Connection connection) throws SQLException;
+
+    /** Removes and returns the notifications that have arrived. */
+    List<Notification> notifications(Connection connection) throws SQLException;
 
     /** Runs a query and reads its rows, if possible without holding all of them in memory. */
     default void stream(Statement statement, Work query) throws SQLException, IOException {

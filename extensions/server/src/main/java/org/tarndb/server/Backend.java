@@ -100,8 +100,11 @@ final class Backend {
         byte[] key = Scram.randomBytes(login.cancelKeyLength());
         cancelKey = key;
         transport.out().begin('K').int32(opened.processId()).bytes(key).end();
-        QueryProcessor processor =
-                new QueryProcessor(opened, transport, new Notices(opened, transport, listener::nanoTime));
+        QueryProcessor processor = new QueryProcessor(
+                opened,
+                transport,
+                new Notices(opened, transport, listener::nanoTime),
+                task -> listener.startThread("notifications", task));
         queries = processor;
         processor.run();
     }

@@ -7,6 +7,7 @@ import java.lang.System.Logger.Level;
 import java.time.ZoneId;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ final class QueryProcessor {
     private final MessageReader in;
     private final MessageWriter out;
     private final Notices notices;
+    private final NotificationSender notifications;
     private boolean skipUntilSync;
 
     /** The text that error positions refer to, and the start of the current statement in it. */
@@ -54,7 +56,8 @@ final class QueryProcessor {
     private volatile long idleTimeoutNanos;
     private volatile boolean idleInTransaction;
 
-    QueryProcessor(RemoteSession remote, Transport transport, Notices notices) {
+    QueryProcessor(RemoteSession remote, Transport transport, Notices notices, Executor threads) {
+        this.notifications = new NotificationSender(remote.session().notifications(), transport, threads);
         this.remote = remote;
         this.session = remote.session();
         this.in = transport.in();
@@ -64,8 +67,17 @@ final class QueryProcessor {
 
     /** Processes messages until the client sends Terminate. Any exception from this method ends the connection. */
     void run() throws IOException {
+        try {
+            processMessages();
+        } finally {
+            notifications.close();
+        }
+    }
+
+    private void processMessages() throws IOException {
         ready();
         for (char type; (type = in.next(MESSAGE_TYPES)) != 'X'; ) {
+            notifications.pause();
             if (idleTimeoutNanos != 0) {
                 idleTimeoutNanos = 0;
             }
@@ -152,6 +164,9 @@ final class QueryProcessor {
         query = "";
         notices.endQuery(remote.settingsVersion());
         State state = remote.state();
+        if (state == State.IDLE) {
+            notifications.writeBacklog();
+        }
         out.begin('Z')
                 .int8(
                         switch (state) {
@@ -161,6 +176,9 @@ final class QueryProcessor {
                         })
                 .end();
         out.flush();
+        if (state == State.IDLE) {
+            notifications.resume();
+        }
         if (remote.idleTimeoutNanos() != 0) {
             idleInTransaction = state != State.IDLE;
             idleTimeoutNanos = remote.idleTimeoutNanos();

@@ -102,6 +102,22 @@ class ProtocolTest {
     }
 
     @Test
+    void sendsNotificationsBetweenTransactions() throws IOException {
+        assertEquals("C(LISTEN) C(NOTIFY) A(c:own) Z(I)", client.query("LISTEN c; NOTIFY c, 'own'"));
+        other.query("NOTIFY d; NOTIFY c, 'idle'");
+        assertEquals("A(c:idle)", client.until('A'));
+        client.query("BEGIN");
+        other.query("NOTIFY c, 'later'");
+        assertEquals("C(NOTIFY) Z(T)", client.query("NOTIFY c, 'undone'"));
+        assertEquals("C(ROLLBACK) A(c:later) Z(I)", client.query("ROLLBACK"));
+        assertEquals("C(NOTIFY) E(42P01) Z(I)", client.query("NOTIFY c; DELETE FROM missing"));
+        assertEquals("1 2 C(NOTIFY) A(c:) Z(I)", client.run("NOTIFY c").sync());
+        client.query("BEGIN; UNLISTEN c");
+        other.query("NOTIFY c");
+        assertEquals("C(COMMIT) Z(I)", client.query("COMMIT"));
+    }
+
+    @Test
     void resetsToStartupValues() throws IOException {
         try (WireClient second = logIn(
                 VERSION_3_0,

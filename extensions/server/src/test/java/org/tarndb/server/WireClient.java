@@ -190,6 +190,7 @@ final class WireClient implements AutoCloseable {
     private String describe(char type, ByteBuffer body) {
         return switch (type) {
             case 'C' -> string(body);
+            case 'A' -> string(body.position(4)) + ":" + string(body);
             case 'E', 'N' -> {
                 error.clear();
                 for (char code; (code = (char) body.get()) != 0; ) {

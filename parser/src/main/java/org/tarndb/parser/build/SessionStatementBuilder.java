@@ -70,7 +70,22 @@ final class SessionStatementBuilder extends TarnParserBaseVisitor<SessionStateme
 
     @Override
     public SessionStatement visitUnlisten(TarnParser.UnlistenContext context) {
-        return new SessionStatement.Unlisten(builders.source.position(context));
+        return new SessionStatement.Unlisten(
+                builders.names.optional(context.identifier()), builders.source.position(context));
+    }
+
+    @Override
+    public SessionStatement visitListen(TarnParser.ListenContext context) {
+        return new SessionStatement.Listen(
+                builders.names.identifier(context.identifier()), builders.source.position(context));
+    }
+
+    @Override
+    public SessionStatement visitNotifyChannel(TarnParser.NotifyChannelContext context) {
+        return new SessionStatement.Notify(
+                builders.names.identifier(context.identifier()),
+                context.STRING() == null ? "" : LiteralBuilder.unquote(context.STRING()),
+                builders.source.position(context));
     }
 
     @Override

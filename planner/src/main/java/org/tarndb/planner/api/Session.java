@@ -60,6 +60,12 @@ public interface Session extends AutoCloseable {
     /** Sets the listener for online index builds that subsequent statements wait for. */
     void setJobListener(JobListener listener);
 
+    /** Returns the notifications that no listener has received. */
+    NotificationInbox notifications();
+
+    /** Sets or replaces the listener for the channels of LISTEN. The first call starts its thread. */
+    void setNotificationListener(NotificationListener listener);
+
     /** Sets the listener for the notices and warnings that pass {@code client_min_messages}. */
     void setNoticeListener(Consumer<Notice> listener);
 

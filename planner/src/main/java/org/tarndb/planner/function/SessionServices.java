@@ -73,6 +73,20 @@ public interface SessionServices {
         return 0;
     }
 
+    /** Sends a notification if the transaction commits. */
+    default void sendNotification(String channel, String payload) {
+        throw noSession();
+    }
+
+    default Collection<String> listeningChannels() {
+        return List.of();
+    }
+
+    /** Returns the used fraction of the database's notification queue. */
+    default double notificationQueueUsage() {
+        throw noSession();
+    }
+
     default int processId() {
         throw noSession();
     }

@@ -17,6 +17,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.JobListener;
 import org.tarndb.planner.api.Notice;
+import org.tarndb.planner.api.NotificationListener;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -61,6 +62,7 @@ public final class DefaultSession implements Session {
 
     private final RoutineCalls routines = new RoutineCalls(this);
     private final SessionMemory memory;
+    private final SessionNotifications notifications;
 
     private final List<String> startupWarnings;
     private final Runnable onClose;
@@ -81,6 +83,7 @@ public final class DefaultSession implements Session {
         this.engine = engine;
         this.memory = engine.database().newSessionMemory();
         this.processId = engine.nextProcessId();
+        this.notifications = new SessionNotifications(this, sessionCancellation);
         RetainedMemory.Account retained = engine.retainedMemory().newAccount();
         this.objects = new SessionObjects(retained);
         this.transaction = new SessionTransaction(
@@ -193,6 +196,16 @@ public final class DefaultSession implements Session {
     @Override
     public void setNoticeListener(Consumer<Notice> listener) {
         notices = listener;
+    }
+
+    @Override
+    public void setNotificationListener(NotificationListener listener) {
+        notifications.setListener(listener);
+    }
+
+    @Override
+    public SessionNotifications notifications() {
+        return notifications;
     }
 
     @Override

@@ -48,6 +48,21 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
+    public void sendNotification(String channel, String payload) {
+        session.notifications().send(channel, payload);
+    }
+
+    @Override
+    public Collection<String> listeningChannels() {
+        return session.notifications().channels();
+    }
+
+    @Override
+    public double notificationQueueUsage() {
+        return session.engine().database().notifications().usage();
+    }
+
+    @Override
     public int processId() {
         return session.processId();
     }

@@ -301,6 +301,19 @@ final class SessionCommands {
         }
     }
 
+    void listen(SessionStatement.Listen node) {
+        session.notifications().listen(node.channel().text());
+    }
+
+    void unlisten(SessionStatement.Unlisten node) {
+        session.notifications()
+                .unlisten(node.channel() == null ? null : node.channel().text());
+    }
+
+    void send(SessionStatement.Notify node) {
+        session.notifications().send(node.channel().text(), node.payload());
+    }
+
     void discard(Discard node) {
         Discard.Target target = node.target();
         boolean all = target == Discard.Target.ALL;
@@ -319,6 +332,7 @@ final class SessionCommands {
             objects.closeNamedStatements();
             session.transaction().locks().releaseSessionLocks();
             session.settings().discardAll();
+            session.notifications().unlisten(null);
         }
     }
 }

@@ -150,14 +150,15 @@ public final class SqlEngine implements AutoCloseable {
         return connections.values();
     }
 
-    /** Closes the network connections, so that their pools look for the new leader. Non-blocking. */
+    /** Closes the network connections, so that their pools look for the new leader, and the listening
+     * sessions, which would miss its notifications. Non-blocking. */
     private void onStepDown() {
         TarnException reason = new TarnException(
                 ErrorCode.ADMIN_SHUTDOWN, "terminating connection because this node is no longer the leader");
         for (DefaultSession session : sessions) {
             ClientConnection connection = connections.get(session.processId());
-            if (connection != null && !session.isClusterConsole()) {
-                connection.terminate(reason);
+            if (session.notifications().isListening() || (connection != null && !session.isClusterConsole())) {
+                session.stop(reason);
             }
         }
     }

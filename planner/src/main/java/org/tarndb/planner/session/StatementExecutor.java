@@ -638,6 +638,12 @@ final class StatementExecutor {
         }
     }
 
+    /** Returns the transaction for an effect of the running statement that is undone like a nested statement. */
+    Transaction joinTransaction() {
+        new Nested(currentContext()).joinTransaction();
+        return transaction.current();
+    }
+
     /** Leaves the commit to the outermost statement. */
     private void suspendAutoCommit(StatementContext caller) {
         if (transaction.commitsEachStatement()) {

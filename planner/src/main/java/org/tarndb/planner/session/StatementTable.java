@@ -64,6 +64,7 @@ import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.ast.statement.RenameTrigger;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
+import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.SessionStatement.Close;
 import org.tarndb.parser.ast.statement.SessionStatement.Deallocate;
 import org.tarndb.parser.ast.statement.SessionStatement.Declare;
@@ -212,7 +213,9 @@ final class StatementTable {
         Function<Close, String> close = node -> node.name() == null ? "CLOSE CURSOR ALL" : "CLOSE CURSOR";
         define(Close.class, close, ANY_USER, run(SessionCommands::close));
         define(Discard.class, node -> "DISCARD " + node.target(), ANY_USER, run(SessionCommands::discard));
-        define(Unlisten.class, "UNLISTEN", ANY_USER, run((commands, node) -> {}));
+        define(Unlisten.class, "UNLISTEN", ANY_USER, run(SessionCommands::unlisten));
+        define(SessionStatement.Listen.class, "LISTEN", ANY_USER, run(SessionCommands::listen));
+        define(SessionStatement.Notify.class, "NOTIFY", ANY_USER, run(SessionCommands::send));
     }
 
     private static void schemaObjects() {

@@ -55,6 +55,8 @@ class PrivilegeRulesTest {
             CLOSE c
             DISCARD PLANS
             UNLISTEN *
+            LISTEN c
+            NOTIFY c
             SET CONSTRAINTS ALL DEFERRED
             ROLLBACK
             COMMIT

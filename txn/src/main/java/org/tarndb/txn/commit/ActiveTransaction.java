@@ -10,6 +10,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
 
@@ -34,6 +35,11 @@ public class ActiveTransaction {
 
     /** Returns the read snapshot, or null if there is none. Other threads may see a stale value. */
     public @Nullable DatabaseVersion snapshot() {
+        return null;
+    }
+
+    /** Returns the LISTEN and NOTIFY actions that await the outcome of the commit, or null. */
+    public NotificationQueue.@Nullable Batch notifications() {
         return null;
     }
 

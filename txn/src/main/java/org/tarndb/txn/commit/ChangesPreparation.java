@@ -21,6 +21,7 @@ import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.ReadSet;
+import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
 
@@ -58,6 +59,7 @@ final class ChangesPreparation implements Preparation {
     private final @Nullable TransactionId id;
 
     private final @Nullable ReadSet reads;
+    private final NotificationQueue.@Nullable Batch notifications;
     /** The catalog whose foreign keys the changes were checked against, or null to ignore newly added keys. */
     private final @Nullable Catalog checkedCatalog;
 
@@ -85,6 +87,7 @@ final class ChangesPreparation implements Preparation {
                 : all.retainRows(tableId -> !allRows.changesOf(tableId).hasRuns());
         this.durability = durability;
         this.reads = reads;
+        this.notifications = transaction == null ? null : transaction.notifications();
         this.checkedCatalog = checkedCatalog;
         // Catalog changes could invalidate prefetched rows.
         this.small = changes.writeSet().size() <= SMALL_ROWS
@@ -127,6 +130,13 @@ final class ChangesPreparation implements Preparation {
     private void prepareSpilled(DatabaseVersion tip) {
         DatabaseVersion defined = ChangeApplier.apply(tip, changes.retainRows(tableId -> false));
         spilled.forEach(rows -> rows.prepare(defined));
+    }
+
+    @Override
+    public void onDecided(boolean confirmed) {
+        if (notifications != null) {
+            notifications.decide(confirmed);
+        }
     }
 
     @Override

@@ -121,8 +121,12 @@ public final class PendingCommit {
     }
 
     private void decide() {
-        decided.set();
-        cancellableWaiters.forEach(Signal::set);
+        try {
+            preparation.onDecided(confirmed);
+        } finally {
+            decided.set();
+            cancellableWaiters.forEach(Signal::set);
+        }
         if (abandoned) {
             preparation.release();
         }

@@ -45,6 +45,9 @@ public interface Preparation {
         return WriteSet.EMPTY;
     }
 
+    /** Receives the outcome, in CSN order and before the committer does. */
+    default void onDecided(boolean confirmed) {}
+
     /** Deletes the temporary files of the record, once the outcome is decided. May be called repeatedly. */
     default void release() {}
 }

@@ -27,6 +27,7 @@ import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
+import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.MaintenanceScheduler;
 import org.tarndb.txn.sequence.Sequences;
@@ -46,6 +47,7 @@ public final class TransactionContext {
     public final Sequences sequences;
     public final VersionHistory history;
     public final ExclusiveCommits exclusiveCommits;
+    public final NotificationQueue notifications = new NotificationQueue();
     final KeyMoves keyMoves = new KeyMoves();
     final RowWaiters rowWaiters = new RowWaiters();
     private final @Nullable MaintenanceScheduler scheduler;

@@ -33,6 +33,7 @@ import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.memory.TransactionMemory;
+import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
 import org.tarndb.txn.view.WriteSetIndexes;
@@ -90,6 +91,7 @@ public final class TransactionState extends ActiveTransaction {
     /** This transaction's primary key changes and deletions, in batches of simultaneous moves. */
     private final List<Map<LockKey, byte[]>> keyMoves = new ArrayList<>();
 
+    private NotificationQueue.@Nullable Batch notifications;
     private long keyMoveBytes;
     private long sideEffects;
     private long lastEventNumber;
@@ -144,6 +146,25 @@ public final class TransactionState extends ActiveTransaction {
     @Override
     public @Nullable DatabaseVersion snapshot() {
         return snapshot;
+    }
+
+    @Override
+    public NotificationQueue.@Nullable Batch notifications() {
+        return notifications;
+    }
+
+    public void addNotification(NotificationQueue.Action action) {
+        if (notifications == null) {
+            notifications = context.notifications.new Batch();
+        }
+        notifications.add(action);
+    }
+
+    /** Applies or discards the notifications of a transaction that has ended without preparing a commit. */
+    public void decideNotifications(boolean committed) {
+        if (notifications != null) {
+            notifications.decide(committed);
+        }
     }
 
     public @Nullable ReadSet reads() {
@@ -506,6 +527,7 @@ public final class TransactionState extends ActiveTransaction {
         private final Changes changes;
         private final DeferredDdl deferred;
         private final ConstraintModes constraintModes;
+        private final int notificationCount;
         private final int keyMoveCount;
         private final long keyMoveBytes;
 
@@ -513,6 +535,7 @@ public final class TransactionState extends ActiveTransaction {
             this.changes = state.changes;
             this.deferred = state.deferred;
             this.constraintModes = state.constraintModes;
+            this.notificationCount = state.notifications == null ? 0 : state.notifications.size();
             this.keyMoveCount = state.keyMoves.size();
             this.keyMoveBytes = state.keyMoveBytes;
         }
@@ -534,6 +557,9 @@ public final class TransactionState extends ActiveTransaction {
         constraintModes = earlier.constraintModes;
         keyMoves.subList(earlier.keyMoveCount, keyMoves.size()).clear();
         keyMoveBytes = earlier.keyMoveBytes;
+        if (notifications != null) {
+            notifications.truncate(earlier.notificationCount);
+        }
     }
 
     /**

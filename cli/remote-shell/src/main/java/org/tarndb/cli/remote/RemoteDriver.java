@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -29,6 +30,7 @@ import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 import org.tarndb.cli.shell.ShellDriver;
 import org.tarndb.cli.shell.output.Progress;
+import org.tarndb.planner.api.Notification;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -147,6 +149,13 @@ public final class RemoteDriver implements ShellDriver {
                 connection.setAutoCommit(true);
             }
         }
+    }
+
+    @Override
+    public List<Notification> notifications(Connection connection) throws SQLException {
+        return Stream.of(connection.unwrap(PGConnection.class).getNotifications())
+                .map(received -> new Notification(received.getName(), received.getParameter(), received.getPID()))
+                .toList();
     }
 
     @Override

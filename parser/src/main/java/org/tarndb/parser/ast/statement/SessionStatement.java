@@ -29,8 +29,14 @@ public sealed interface SessionStatement extends Statement {
     /** {@code CLOSE name}. A null name stands for ALL. */
     record Close(@Nullable Identifier name, Position position) implements SessionStatement {}
 
-    /** {@code UNLISTEN}, which connection pools send. It has no effect, because there is no LISTEN. */
-    record Unlisten(Position position) implements SessionStatement {}
+    /** {@code NOTIFY channel [, 'payload']}. */
+    record Notify(Identifier channel, String payload, Position position) implements SessionStatement {}
+
+    /** {@code LISTEN channel}. */
+    record Listen(Identifier channel, Position position) implements SessionStatement {}
+
+    /** {@code UNLISTEN channel}. A null channel stands for {@code *}. */
+    record Unlisten(@Nullable Identifier channel, Position position) implements SessionStatement {}
 
     /** {@code DISCARD target}. */
     record Discard(Target target, Position position) implements SessionStatement {

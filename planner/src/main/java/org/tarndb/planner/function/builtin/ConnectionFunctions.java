@@ -13,10 +13,32 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.lock.LockOwner;
 
-/** Functions that identify, cancel and terminate connections. */
+/** Functions that identify, notify, cancel and terminate connections. */
 final class ConnectionFunctions implements FunctionLibrary {
     @Override
     public void declare(Declarations d) {
+        d.scalar(
+                        "pg_notify(channel text, payload text) -> text",
+                        "Sends a notification like `NOTIFY`, and returns an empty string.",
+                        a -> {
+                            SystemFunctions.services(a)
+                                    .sendNotification(a.isNull(0) ? "" : a.text(0), a.isNull(1) ? "" : a.text(1));
+                            return "";
+                        })
+                .acceptsNulls()
+                .volatileResult();
+        d.setReturning(
+                        "pg_listening_channels() -> text",
+                        "The channels that the session listens to.",
+                        a -> SystemFunctions.services(a).listeningChannels().stream()
+                                .map(channel -> new Object[] {channel})
+                                .iterator())
+                .stable();
+        d.scalar(
+                        "pg_notification_queue_usage() -> float8",
+                        "Used fraction of the notification queue.",
+                        a -> SystemFunctions.services(a).notificationQueueUsage())
+                .volatileResult();
         d.scalar("pg_backend_pid() -> integer", "ID of this session.", a ->
                         (long) SystemFunctions.services(a).processId())
                 .stable();
