@@ -150,3 +150,17 @@ DELETE FROM p WHERE n < -1;
 SELECT length(k), length(u), length(note) FROM c;
 --> 4101|4200|9000
 --> NULL|NULL|9000
+
+-- A test for NULL needs no value.
+CREATE TABLE sparse (id int PRIMARY KEY, body text);
+INSERT INTO sparse VALUES (1, repeat('a', 5000)), (2, NULL), (3, 'b');
+--> COUNT 3
+SELECT id FROM sparse WHERE body IS NULL OR id = 3;
+--> 2
+--> 3
+SELECT id FROM sparse WHERE body IS NOT NULL AND (id = 1 OR body = 'b');
+--> 1
+--> 3
+UPDATE sparse SET id = id + 10 WHERE body IS NOT NULL RETURNING id, length(body);
+--> 11|5000
+--> 13|1

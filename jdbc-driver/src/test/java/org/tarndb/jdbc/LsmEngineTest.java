@@ -232,6 +232,8 @@ class LsmEngineTest {
         assertTransfers(0, 0, "SELECT sum(n), count(*), max(title) FROM doc WHERE n > 1");
         assertTransfers(0, 0, "SELECT a.title FROM doc a JOIN doc b ON b.id = a.n FOR UPDATE");
         assertTransfers(0, 0, "SELECT id FROM (SELECT * FROM doc) d ORDER BY n DESC");
+        assertTransfers(0, 0, "SELECT title FROM doc WHERE body IS NOT NULL");
+        assertTransfers(0, 0, "SELECT count(*) FROM doc WHERE body IS NULL OR n > 3");
         assertTransfers(1, 0, "SELECT body FROM doc WHERE id = 3");
         assertTransfers(2, 0, "SELECT * FROM doc WHERE n % 10 = 1");
         assertTransfers(2, 0, "SELECT * FROM doc ORDER BY n DESC LIMIT 2 OFFSET 5");

@@ -1,8 +1,10 @@
 package org.tarndb.planner.expr;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -28,9 +30,15 @@ public record Literal(SqlType type, @Nullable Object value) implements Expr {
         return type.literal(value);
     }
 
+    /** Returns whether two constants are interchangeable. The JSON numbers 1.0 and 1.00 are equal, but print differently. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Literal that && type.equals(that.type) && Objects.deepEquals(value, that.value);
+        return other instanceof Literal that
+                && type.equals(that.type)
+                && Objects.deepEquals(value, that.value)
+                && (value == that.value
+                        || !(value instanceof Json || value instanceof List)
+                        || toString().equals(that.toString()));
     }
 
     @Override

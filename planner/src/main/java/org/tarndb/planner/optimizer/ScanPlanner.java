@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -123,10 +124,6 @@ final class ScanPlanner {
             RequiredProperties required) {
         TableDef table() {
             return source.table();
-        }
-
-        List<Integer> columns() {
-            return fields.stream().map(source::column).toList();
         }
 
         /** Returns the required order in terms of the output columns, or null if it involves an expression. */
@@ -272,7 +269,7 @@ final class ScanPlanner {
         List<Integer> used = request.columnsUsed(access.residual());
         boolean fetches = index != null && !covers(request.table(), index, used);
         Plan plan = index == null || fetches
-                ? access.plan(request.columns(), direction, filter, result)
+                ? access.plan(columnsToRead(request, access.residual()), direction, filter, result)
                 : access.scan(true, used, direction, filter, result);
         double random = Cost.randomAccess(statistics.rows(request.table()));
         double perRow = (access.isBounded() ? 1 : entryCost(request, access))
@@ -340,6 +337,32 @@ final class ScanPlanner {
                         && covers(request.table(), index, request.columnsUsed(access.residual()))
                 ? Math.min(1, NARROW_ROW_BYTES / statistics.rowBytes(request.table()))
                 : 1;
+    }
+
+    /** Returns the columns for a scan of rows, without the large values that are unused or only tested for NULL. */
+    private List<Integer> columnsToRead(Request request, List<Expr> filter) {
+        BitSet needed = request.used.toBitSet();
+        filter.forEach(condition -> collectValues(condition, needed));
+        List<Integer> columns = new ArrayList<>();
+        for (int field : request.fields) {
+            int column = request.source.column(field);
+            boolean skips = column >= 0 && !needed.get(field) && hasLargeValues(request.table(), column);
+            columns.add(skips ? TableColumns.presenceOf(column) : column);
+        }
+        return columns;
+    }
+
+    /** Collects the columns of which an expression needs more than whether they are NULL. */
+    private static void collectValues(Expr expr, BitSet columns) {
+        boolean testsNull = expr instanceof Call call
+                && (call.function() == Intrinsic.IS_NULL || call.function() == Intrinsic.IS_NOT_NULL)
+                && call.arguments().get(0) instanceof ColumnRef operand
+                && operand.type().kind() != TypeKind.ROW;
+        if (expr instanceof ColumnRef column) {
+            columns.set(column.index());
+        } else if (!testsNull) {
+            Exprs.children(expr).forEach(child -> collectValues(child, columns));
+        }
     }
 
     /** Returns whether an index covers all of the columns. */

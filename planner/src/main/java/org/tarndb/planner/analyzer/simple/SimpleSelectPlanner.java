@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer.simple;
 
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.optimizer.predicate.Sargable;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -172,7 +174,7 @@ public final class SimpleSelectPlanner {
                 ? Literal.TRUE
                 : row.where(binder(row, "WHERE").bindCondition(select.where()));
         KeyAccess access = chooseAccess(table, ScanConditions.of(Exprs.conjuncts(where), TableTerms.ofColumns(table)));
-        if (access == null) {
+        if (access == null || mayProtectBounds(access)) {
             return null;
         }
         List<Expr> values = outputs.get().stream().map(scanned::defer).toList();
@@ -196,6 +198,14 @@ public final class SimpleSelectPlanner {
                 .filter(KeyAccess::isUniqueLookup)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Returns whether a constant condition may have to be tested before the bounds, as in {@code ? <> 0 AND id = 9 / ?}. */
+    private static boolean mayProtectBounds(KeyAccess access) {
+        return !access.residual().stream().allMatch(Exprs::usesColumns)
+                && !access.bounds().stream()
+                        .flatMap(Sargable::values)
+                        .allMatch(value -> value instanceof Literal || value instanceof ParameterRef);
     }
 
     private Plan scan(TableDef table, KeyAccess access) {

@@ -100,6 +100,14 @@ final class RowDecoder implements ScanDecoder {
     @Override
     public void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector destination) {
         int column = columns[output];
+        int tested = TableColumns.ordinalOfPresence(column);
+        if (tested >= 0) {
+            for (int n = 0; n < selected.size(); n++) {
+                int i = selected.position(n);
+                destination.set(i, reader.isNull(rows[i], tested) ? null : rows[i]);
+            }
+            return;
+        }
         if (column < 0) {
             copyReferences(selected, column == TableColumns.KEY ? keys : rows, (ObjectVector) destination);
             return;

@@ -15,7 +15,19 @@ public final class TableColumns {
     /** A placeholder that keeps the other columns at their indexes. Its values are undefined. */
     public static final int UNUSED = -3;
 
+    private static final int FIRST_PRESENCE = -4;
+
     private TableColumns() {}
+
+    /** Returns a BYTEA pseudocolumn that is NULL where a column is. Reading it fetches no large value. */
+    public static int presenceOf(int ordinal) {
+        return FIRST_PRESENCE - ordinal;
+    }
+
+    /** Returns the ordinal that {@link #presenceOf} was given, or a negative number for any other column. */
+    static int ordinalOfPresence(int column) {
+        return FIRST_PRESENCE - column;
+    }
 
     /**
      * Converts a field index to a column number. The fields are the table's columns, followed by {@link #KEY} and
@@ -45,7 +57,7 @@ public final class TableColumns {
             case KEY -> "<key>";
             case ROW -> "<row>";
             case UNUSED -> "-";
-            default -> table.columns().get(column).name();
+            default -> column < 0 ? "<has " + name(table, ordinalOfPresence(column)) + ">" : table.columns().get(column).name();
         };
     }
 }

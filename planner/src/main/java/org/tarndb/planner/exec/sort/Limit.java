@@ -38,6 +38,9 @@ public record Limit(
     public Operator createOperator(ExecutionContext context) {
         long skipped = evaluateOffset(offset, context);
         long limit = evaluateFetch(fetch, context);
+        if (limit == 0) {
+            return Operator.of(() -> null, () -> {}); // Opening a scan evaluates its bounds, which can fail.
+        }
         long outerGoal = context.rowGoal();
         context.setRowGoal(saturatedAdd(skipped, limit));
         try {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.tarndb.planner.expr.CorrelationRef;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -41,7 +42,7 @@ public final class ConstantConditions {
         Expr after = condition(before);
         boolean never = after.equals(Literal.FALSE);
         if (after.equals(before) && !never) {
-            return rel;
+            return testConstantsFirst(rel);
         }
         if (rel instanceof Join join) { // A join that has lost its keys would test every pair of rows.
             RelNode right = never && !join.getJoinType().generatesNullsOnLeft() && Rels.isRepeatable(join.getRight())
@@ -49,7 +50,42 @@ public final class ConstantConditions {
                     : join.getRight();
             return Rels.join(join.getLeft(), right, never ? before : after, join.getJoinType());
         }
-        return never ? Rels.limit(rel.getInput(0), 0) : Rels.filter(rel.getInput(0), after);
+        return never ? Rels.limit(rel.getInput(0), 0) : testConstantsFirst(Rels.filter(rel.getInput(0), after));
+    }
+
+    /**
+     * Turns the undecided constant conditions of a filter into a limit of all rows or none, if they may protect another
+     * constant from an error. A search for {@code outer.n <> 0 AND id = 10 / outer.n} would otherwise divide first.
+     */
+    private static RelNode testConstantsFirst(RelNode rel) {
+        List<Expr> constants = new ArrayList<>();
+        RelNode rest = withoutConstants(rel, constants);
+        if (constants.isEmpty() || !Rels.contains(rest, ConstantConditions::isFallibleConstant)) {
+            return rel;
+        }
+        Case.When passes = new Case.When(Logical.and(constants), Literal.ofNull(SqlType.BIGINT));
+        Expr count = new Case(List.of(passes), new Literal(SqlType.BIGINT, 0L), SqlType.BIGINT);
+        return Rels.sort(rest, List.of(), null, count);
+    }
+
+    /** Moves the constant conjuncts of consecutive filters to a list. */
+    private static RelNode withoutConstants(RelNode rel, List<Expr> constants) {
+        if (!(rel instanceof Filter filter) || Rels.isVolatile(rel)) {
+            return rel;
+        }
+        RelNode input = withoutConstants(filter.getInput(), constants);
+        List<Expr> others = new ArrayList<>();
+        for (Expr conjunct : Rels.conjuncts(filter.getCondition())) {
+            (Exprs.usesColumns(conjunct) ? others : constants).add(conjunct);
+        }
+        return constants.isEmpty() ? rel : Rels.filter(input, Logical.and(others));
+    }
+
+    private static boolean isFallibleConstant(Expr node) {
+        return !(node instanceof Subquery)
+                && !Exprs.usesColumns(node)
+                && Exprs.contains(node, part -> part instanceof CorrelationRef || part instanceof Subquery)
+                && Rels.nodeCanFail(node);
     }
 
     /** Returns a condition that is TRUE for the same rows. It may be FALSE instead of NULL. */
