@@ -1,6 +1,5 @@
 package org.tarndb.planner.optimizer;
 
-import org.tarndb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -40,6 +39,7 @@ import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The choice of an access path for a table.

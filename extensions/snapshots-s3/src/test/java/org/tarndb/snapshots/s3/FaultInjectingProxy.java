@@ -4,9 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -147,7 +149,15 @@ final class FaultInjectingProxy implements AutoCloseable {
             }
             client.close();
         } catch (IOException e) {
-            // The client sees the broken connection and reports it.
+            disconnect(client); // The client would otherwise wait for its request timeout.
+        }
+    }
+
+    private static void disconnect(Socket client) {
+        try {
+            client.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -160,7 +170,13 @@ final class FaultInjectingProxy implements AutoCloseable {
         try (Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
             server.getOutputStream().write(request);
             server.getOutputStream().flush();
-            return server.getInputStream().readAllBytes();
+            ByteArrayOutputStream response = new ByteArrayOutputStream();
+            try {
+                server.getInputStream().transferTo(response);
+            } catch (SocketException e) {
+                // A server that responds without reading the body resets the connection. The client gets what arrived.
+            }
+            return response.toByteArray();
         }
     }
 

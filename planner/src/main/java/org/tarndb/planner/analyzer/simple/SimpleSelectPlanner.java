@@ -1,7 +1,5 @@
 package org.tarndb.planner.analyzer.simple;
 
-import org.tarndb.planner.expr.ParameterRef;
-import org.tarndb.planner.optimizer.predicate.Sargable;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +32,9 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
+import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.ColumnDef;

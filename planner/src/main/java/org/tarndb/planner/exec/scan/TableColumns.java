@@ -57,7 +57,10 @@ public final class TableColumns {
             case KEY -> "<key>";
             case ROW -> "<row>";
             case UNUSED -> "-";
-            default -> column < 0 ? "<has " + name(table, ordinalOfPresence(column)) + ">" : table.columns().get(column).name();
+            default ->
+                column < 0
+                        ? "<has " + name(table, ordinalOfPresence(column)) + ">"
+                        : table.columns().get(column).name();
         };
     }
 }

@@ -1,6 +1,5 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import org.tarndb.planner.expr.CorrelationRef;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -11,6 +10,7 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Coalesce;
+import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
