@@ -316,7 +316,7 @@ public final class Rels {
         return contains(rel, node -> nodeCanFail(node) && Exprs.usesColumns(node));
     }
 
-    private static boolean nodeCanFail(Expr node) {
+    static boolean nodeCanFail(Expr node) {
         if (node instanceof CastExpr cast) {
             return !cast.preservesValues();
         }
