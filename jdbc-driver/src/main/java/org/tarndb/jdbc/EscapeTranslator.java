@@ -1,5 +1,11 @@
 package org.tarndb.jdbc;
 
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.StringJoiner;
+import org.tarndb.planner.api.FunctionInfo;
+import org.tarndb.planner.api.Session;
+import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -42,7 +48,14 @@ final class EscapeTranslator {
     private int position;
     private int nesting;
 
-    private EscapeTranslator(String sql) {
+    private final Function<String, List<FunctionInfo>> routines;
+
+    /** The zero-based positions of the markers that a call has for the OUT parameters of a function. They are removed. */
+    private final BitSet outputMarkers;
+
+    private EscapeTranslator(String sql, Function<String, List<FunctionInfo>> routines, BitSet outputMarkers) {
+        this.routines = routines;
+        this.outputMarkers = outputMarkers;
         this.sql = sql;
         this.out = new StringBuilder(sql.length() + 16);
     }
@@ -52,8 +65,13 @@ final class EscapeTranslator {
      *
      * @throws TarnException if an escape is unknown or unterminated
      */
-    static String translate(String sql) {
-        return sql.indexOf('{') < 0 ? sql : new EscapeTranslator(sql).run();
+    static String translate(String sql, Session session) {
+        return sql.indexOf('{') < 0 ? sql : translate(sql, session::routines, new BitSet());
+    }
+
+    /** Translates like {@link #translate(String, Session)}, and reports the markers that it removes from a call. */
+    static String translate(String sql, Function<String, List<FunctionInfo>> routines, BitSet outputMarkers) {
+        return new EscapeTranslator(sql, routines, outputMarkers).run();
     }
 
     private String run() {
@@ -118,9 +136,46 @@ final class EscapeTranslator {
     }
 
     private void translateCallEscape() {
-        int start = out.append("SELECT * FROM").length();
+        int start = out.length();
         copyUntil('}');
-        out.append(out.indexOf("(", start) < 0 ? "() AS result" : " AS result");
+        String call = out.substring(start).strip();
+        out.setLength(start);
+        int open = call.indexOf('(');
+        List<FunctionInfo> overloads = routines.apply(open < 0 ? call : call.substring(0, open));
+        call = open < 0 ? call + "()" : call;
+        if (overloads.stream().anyMatch(FunctionInfo::procedure)) {
+            out.append("CALL ").append(call);
+        } else {
+            out.append("SELECT * FROM ").append(withoutOutputs(call, overloads)).append(" AS result");
+        }
+    }
+
+    /** Removes the markers for OUT parameters if the call has an argument for every parameter of a function. */
+    private String withoutOutputs(String call, List<FunctionInfo> overloads) {
+        int open = call.indexOf('(');
+        List<String> arguments = call.endsWith(")") ? splitArguments(call.substring(open + 1, call.length() - 1)) : List.of();
+        List<List<Boolean>> modes = overloads.stream()
+                .map(function -> function.parameters().stream().map(FunctionInfo.Value::input).toList())
+                .filter(inputs -> inputs.size() == arguments.size() || Collections.frequency(inputs, true) == arguments.size())
+                .distinct()
+                .toList();
+        if (modes.size() != 1 || modes.get(0).size() != arguments.size() || !modes.get(0).contains(false)) {
+            return call;
+        }
+        StringJoiner inputs = new StringJoiner(", ", call.substring(0, open + 1), ")");
+        int marker = 0;
+        for (int i = 0; i < arguments.size(); i++) {
+            String argument = arguments.get(i);
+            if (!modes.get(0).get(i) && argument.equals("?")) {
+                outputMarkers.set(marker);
+            } else {
+                inputs.add(argument);
+            }
+            for (int at = 0; at < argument.length(); at = endOfToken(argument, at)) {
+                marker += argument.charAt(at) == '?' ? 1 : 0;
+            }
+        }
+        return inputs.toString();
     }
 
     private void translateLiteral(String keyword) {

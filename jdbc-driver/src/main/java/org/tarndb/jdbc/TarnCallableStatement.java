@@ -1,5 +1,6 @@
 package org.tarndb.jdbc;
 
+import java.util.BitSet;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
@@ -31,41 +32,55 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 
-/** A function call. Its only possible output parameter is the result, which is converted when it is read. */
+/**
+ * A call of a function or procedure. The output parameters receive the columns of its result in order, and are converted
+ * when they are read.
+ */
 final class TarnCallableStatement extends TarnPreparedStatement implements CallableStatement {
     private static final Pattern RESULT_PARAMETER = Pattern.compile("^\\s*\\{\\s*\\?\\s*=(?=\\s*(?i:call))");
 
-    private final boolean hasOutput;
+    private final BitSet outputMarkers;
+
+    /** The zero-based positions of all output parameters. */
+    private final BitSet outputs;
+
     private @Nullable ResultSet output;
 
     private TarnCallableStatement(
-            TarnConnection connection, boolean scrollable, int holdability, PreparedSql prepared, boolean hasOutput) {
+            TarnConnection connection, boolean scrollable, int holdability, PreparedSql prepared, BitSet outputMarkers) {
         super(connection, scrollable, holdability, prepared);
-        this.hasOutput = hasOutput;
+        this.outputMarkers = outputMarkers;
+        this.outputs = (BitSet) outputMarkers.clone();
     }
 
     /** Prepares a call escape or any other statement. Requires the session lock. */
     static TarnCallableStatement of(TarnConnection connection, String sql, boolean scrollable, int holdability) {
         String call = RESULT_PARAMETER.matcher(sql).replaceFirst("{");
-        return new TarnCallableStatement(
-                connection,
-                scrollable,
-                holdability,
-                connection.session().prepare(EscapeTranslator.translate(call)),
-                !call.equals(sql));
+        BitSet removed = new BitSet();
+        PreparedSql prepared = connection.session().prepare(EscapeTranslator.translate(call, connection.session()::routines, removed));
+        int offset = call.equals(sql) ? 0 : 1;
+        BitSet markers = new BitSet();
+        markers.set(0, offset);
+        removed.stream().forEach(marker -> markers.set(marker + offset));
+        return new TarnCallableStatement(connection, scrollable, holdability, prepared, markers);
     }
 
     @Override
-    protected int outputCount() {
-        return hasOutput ? 1 : 0;
+    protected BitSet outputMarkers() {
+        return outputMarkers;
+    }
+
+    @Override
+    protected boolean isOutput(int index) {
+        return index > 0 && outputs.get(index - 1);
     }
 
     @Override
     protected void requireResultKind(boolean query) throws SQLException {
-        if (!hasOutput) {
+        if (outputs.isEmpty()) {
             super.requireResultKind(query);
         } else if (query) {
-            throw SqlErrors.of(ErrorCode.WRONG_STATEMENT_KIND, "a call with a result parameter does not return rows");
+            throw SqlErrors.of(ErrorCode.WRONG_STATEMENT_KIND, "a call with output parameters does not return rows");
         }
     }
 
@@ -75,6 +90,13 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
         Outcome outcome = super.run();
         if (output != null) {
             output.next();
+            int columns = output.getMetaData().getColumnCount();
+            if (columns != outputs.cardinality()) {
+                output = null;
+                throw SqlErrors.of(
+                        ErrorCode.PARAMETER_COUNT,
+                        "call has " + columns + " outputs, but " + outputs.cardinality() + " parameters are registered");
+            }
         }
         return outcome;
     }
@@ -82,7 +104,7 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
     @Override
     protected void storeResult(Result result, Cancellation current) {
         Rows rows = result.rows();
-        if (!hasOutput || rows == null) {
+        if (outputs.isEmpty() || rows == null) {
             super.storeResult(result, current);
             return;
         }
@@ -95,210 +117,223 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
         }
     }
 
-    private void requireOutput(int index) throws SQLException {
+    private void register(int index) throws SQLException {
         requireOpen();
-        if (!hasOutput || index != 1) {
-            throw SqlErrors.of(ErrorCode.INVALID_INDEX, "parameter " + index + " is not an output parameter");
+        if (index < 1 || index > markerCount()) {
+            throw notOutput(index);
         }
+        outputs.set(index - 1);
     }
 
-    private ResultSet output(int index) throws SQLException {
-        requireOutput(index);
+    private static SQLException notOutput(int index) {
+        return SqlErrors.of(ErrorCode.INVALID_INDEX, "parameter " + index + " is not an output parameter");
+    }
+
+    /** Returns the result column of an output parameter. */
+    private int column(int index) throws SQLException {
+        if (!isOutput(index)) {
+            throw notOutput(index);
+        }
+        return outputs.get(0, index).cardinality();
+    }
+
+    private ResultSet output() throws SQLException {
+        requireOpen();
         if (output == null) {
-            throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "call has not been executed");
+            throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "call has not been executed, or has no output");
         }
         return output;
     }
 
     @Override
     public boolean wasNull() throws SQLException {
-        return output(1).wasNull();
+        return output().wasNull();
     }
 
     @Override
     public @Nullable Array getArray(int index) throws SQLException {
-        return output(index).getArray(index);
+        return output().getArray(column(index));
     }
 
     @Deprecated
     @Override
     public @Nullable BigDecimal getBigDecimal(int index, int scale) throws SQLException {
-        return output(index).getBigDecimal(index, scale);
+        return output().getBigDecimal(column(index), scale);
     }
 
     @Override
     public @Nullable BigDecimal getBigDecimal(int index) throws SQLException {
-        return output(index).getBigDecimal(index);
+        return output().getBigDecimal(column(index));
     }
 
     @Override
     public @Nullable Blob getBlob(int index) throws SQLException {
-        return output(index).getBlob(index);
+        return output().getBlob(column(index));
     }
 
     @Override
     public boolean getBoolean(int index) throws SQLException {
-        return output(index).getBoolean(index);
+        return output().getBoolean(column(index));
     }
 
     @Override
     public byte getByte(int index) throws SQLException {
-        return output(index).getByte(index);
+        return output().getByte(column(index));
     }
 
     @Override
     public byte @Nullable [] getBytes(int index) throws SQLException {
-        return output(index).getBytes(index);
+        return output().getBytes(column(index));
     }
 
     @Override
     public @Nullable Reader getCharacterStream(int index) throws SQLException {
-        return output(index).getCharacterStream(index);
+        return output().getCharacterStream(column(index));
     }
 
     @Override
     public @Nullable Clob getClob(int index) throws SQLException {
-        return output(index).getClob(index);
+        return output().getClob(column(index));
     }
 
     @Override
     public @Nullable Date getDate(int index) throws SQLException {
-        return output(index).getDate(index);
+        return output().getDate(column(index));
     }
 
     @Override
     public @Nullable Date getDate(int index, Calendar calendar) throws SQLException {
-        return output(index).getDate(index, calendar);
+        return output().getDate(column(index), calendar);
     }
 
     @Override
     public double getDouble(int index) throws SQLException {
-        return output(index).getDouble(index);
+        return output().getDouble(column(index));
     }
 
     @Override
     public float getFloat(int index) throws SQLException {
-        return output(index).getFloat(index);
+        return output().getFloat(column(index));
     }
 
     @Override
     public int getInt(int index) throws SQLException {
-        return output(index).getInt(index);
+        return output().getInt(column(index));
     }
 
     @Override
     public long getLong(int index) throws SQLException {
-        return output(index).getLong(index);
+        return output().getLong(column(index));
     }
 
     @Override
     public @Nullable Reader getNCharacterStream(int index) throws SQLException {
-        return output(index).getNCharacterStream(index);
+        return output().getNCharacterStream(column(index));
     }
 
     @Override
     public @Nullable NClob getNClob(int index) throws SQLException {
-        return output(index).getNClob(index);
+        return output().getNClob(column(index));
     }
 
     @Override
     public @Nullable String getNString(int index) throws SQLException {
-        return output(index).getNString(index);
+        return output().getNString(column(index));
     }
 
     @Override
     public <T> @Nullable T getObject(int index, Class<T> type) throws SQLException {
-        return output(index).getObject(index, type);
+        return output().getObject(column(index), type);
     }
 
     @Override
     public @Nullable Object getObject(int index) throws SQLException {
-        return output(index).getObject(index);
+        return output().getObject(column(index));
     }
 
     @Override
     public @Nullable Object getObject(int index, Map<String, Class<?>> map) throws SQLException {
-        return output(index).getObject(index, map);
+        return output().getObject(column(index), map);
     }
 
     @Override
     public @Nullable Ref getRef(int index) throws SQLException {
-        return output(index).getRef(index);
+        return output().getRef(column(index));
     }
 
     @Override
     public @Nullable RowId getRowId(int index) throws SQLException {
-        return output(index).getRowId(index);
+        return output().getRowId(column(index));
     }
 
     @Override
     public @Nullable SQLXML getSQLXML(int index) throws SQLException {
-        return output(index).getSQLXML(index);
+        return output().getSQLXML(column(index));
     }
 
     @Override
     public short getShort(int index) throws SQLException {
-        return output(index).getShort(index);
+        return output().getShort(column(index));
     }
 
     @Override
     public @Nullable String getString(int index) throws SQLException {
-        return output(index).getString(index);
+        return output().getString(column(index));
     }
 
     @Override
     public @Nullable Time getTime(int index) throws SQLException {
-        return output(index).getTime(index);
+        return output().getTime(column(index));
     }
 
     @Override
     public @Nullable Time getTime(int index, Calendar calendar) throws SQLException {
-        return output(index).getTime(index, calendar);
+        return output().getTime(column(index), calendar);
     }
 
     @Override
     public @Nullable Timestamp getTimestamp(int index) throws SQLException {
-        return output(index).getTimestamp(index);
+        return output().getTimestamp(column(index));
     }
 
     @Override
     public @Nullable Timestamp getTimestamp(int index, Calendar calendar) throws SQLException {
-        return output(index).getTimestamp(index, calendar);
+        return output().getTimestamp(column(index), calendar);
     }
 
     @Override
     public @Nullable URL getURL(int index) throws SQLException {
-        return output(index).getURL(index);
+        return output().getURL(column(index));
     }
 
     @Override
     public void registerOutParameter(int index, SQLType type) throws SQLException {
-        requireOutput(index);
+        register(index);
     }
 
     @Override
     public void registerOutParameter(int index, SQLType type, String typeName) throws SQLException {
-        requireOutput(index);
+        register(index);
     }
 
     @Override
     public void registerOutParameter(int index, SQLType type, int scale) throws SQLException {
-        requireOutput(index);
+        register(index);
     }
 
     @Override
     public void registerOutParameter(int index, int type) throws SQLException {
-        requireOutput(index);
+        register(index);
     }
 
     @Override
     public void registerOutParameter(int index, int type, String typeName) throws SQLException {
-        requireOutput(index);
+        register(index);
     }
 
     @Override
     public void registerOutParameter(int index, int type, int scale) throws SQLException {
-        requireOutput(index);
+        register(index);
     }
 
     // Named parameters, which are not supported

@@ -223,7 +223,7 @@ final class TarnConnection
                 this,
                 scrollable,
                 holdability,
-                KeyColumns.prepare(EscapeTranslator.translate(sql), keys, session::prepare)));
+                KeyColumns.prepare(EscapeTranslator.translate(sql, session), keys, session::prepare)));
     }
 
     @Override
@@ -263,7 +263,7 @@ final class TarnConnection
 
     @Override
     public String nativeSQL(String sql) throws SQLException {
-        return callLocked(() -> EscapeTranslator.translate(sql));
+        return callLocked(() -> EscapeTranslator.translate(sql, session));
     }
 
     @Override

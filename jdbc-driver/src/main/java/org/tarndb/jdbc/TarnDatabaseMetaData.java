@@ -152,7 +152,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
     public ResultSet getProcedures(
             @Nullable String catalog, @Nullable String schemaPattern, @Nullable String procedurePattern)
             throws SQLException {
-        return emptyResult(MetadataColumns.PROCEDURES);
+        return result(session -> MetadataRows.procedures(session, catalog, schemaPattern, procedurePattern));
     }
 
     @Override
@@ -162,7 +162,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
             @Nullable String procedurePattern,
             @Nullable String columnPattern)
             throws SQLException {
-        return emptyResult(MetadataColumns.PROCEDURE_COLUMNS);
+        return result(session -> MetadataRows.procedureColumns(session, catalog, schemaPattern, procedurePattern, columnPattern));
     }
 
     @Override
@@ -637,7 +637,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public boolean supportsStoredProcedures() {
-        return false;
+        return true;
     }
 
     @Override
@@ -679,7 +679,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public boolean allProceduresAreCallable() {
-        return true;
+        return false;
     }
 
     @Override

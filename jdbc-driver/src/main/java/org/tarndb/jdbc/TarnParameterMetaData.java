@@ -11,10 +11,10 @@ import org.tarndb.storage.type.SqlType;
 /** The inferred types of a prepared statement's parameters. */
 final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
     private final List<SqlType> types;
-    private final int outputCount;
+    private final List<Integer> modes;
 
-    TarnParameterMetaData(List<SqlType> types, int outputCount) {
-        this.outputCount = outputCount;
+    TarnParameterMetaData(List<SqlType> types, List<Integer> modes) {
+        this.modes = modes;
         this.types = types;
     }
 
@@ -72,6 +72,6 @@ final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
     @Override
     public int getParameterMode(int parameter) throws SQLException {
         type(parameter);
-        return parameter <= outputCount ? parameterModeOut : parameterModeIn;
+        return modes.get(parameter - 1);
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.jdbc;
 
+import java.util.BitSet;
+import java.sql.Types;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -50,6 +52,8 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     /** The SQLSTATE classes of rollbacks, lock timeouts and cancellations, after which a batch must not continue. */
     private static final Set<String> FINAL_ERROR_CLASSES = Set.of(ROLLBACK_CLASS, "55", "57");
 
+    private static final BitSet NO_MARKERS = new BitSet(0);
+
     private final PreparedSql prepared;
     private final List<Parameters> batch = new ArrayList<>();
 
@@ -62,16 +66,26 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
         this.parameters = new Parameters(prepared.parameterTypes().size());
     }
 
-    /** Returns the number of output parameters, which precede the input parameters. */
-    protected int outputCount() {
-        return 0;
+    /** Returns the zero-based positions of the markers that only receive a value, and that the statement lacks. */
+    protected BitSet outputMarkers() {
+        return NO_MARKERS;
+    }
+
+    /** Returns whether a parameter, by its JDBC index, is registered to receive a value. It need not be set. */
+    protected boolean isOutput(int index) {
+        return false;
+    }
+
+    protected final int markerCount() {
+        return parameters.count() + outputMarkers().cardinality();
     }
 
     /** Converts a JDBC parameter index to an index into the input values. */
     private int inputIndex(int index) throws SQLException {
         requireOpen();
-        int input = index - 1 - outputCount();
-        if (input < 0 || input >= parameters.count()) {
+        BitSet outputs = outputMarkers();
+        int input = outputs.isEmpty() || index < 1 ? index - 1 : index - 1 - outputs.get(0, index).cardinality();
+        if (input < 0 || input >= parameters.count() || outputs.get(index - 1)) {
             throw SqlErrors.of(
                     ErrorCode.INVALID_INDEX,
                     "parameter index " + index + " is out of range for a statement with " + parameters.count()
@@ -108,10 +122,13 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     }
 
     private void requireAllSet() throws SQLException {
+        int index = 0;
         for (int i = 0; i < parameters.count(); i++) {
-            if (parameters.type(i) == null) {
-                throw SqlErrors.of(
-                        ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + (i + 1 + outputCount()));
+            index = outputMarkers().nextClearBit(index) + 1;
+            if (parameters.type(i) == null && isOutput(index)) {
+                setNull(index, Types.OTHER);
+            } else if (parameters.type(i) == null) {
+                throw SqlErrors.of(ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + index);
             }
         }
     }
@@ -246,14 +263,18 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     public ParameterMetaData getParameterMetaData() throws SQLException {
         requireOpen();
         List<SqlType> types = new ArrayList<>(prepared.parameterTargets());
-        if (outputCount() > 0) {
-            types.add(
-                    0,
-                    prepared.columns().isEmpty()
-                            ? SqlType.TEXT
-                            : prepared.columns().get(0).type());
+        List<Integer> modes = new ArrayList<>();
+        int column = 0;
+        for (int i = 0; i < markerCount(); i++) {
+            if (outputMarkers().get(i)) {
+                types.add(i, column < prepared.columns().size() ? prepared.columns().get(column).type() : SqlType.TEXT);
+                modes.add(ParameterMetaData.parameterModeOut);
+            } else {
+                modes.add(isOutput(i + 1) ? ParameterMetaData.parameterModeInOut : ParameterMetaData.parameterModeIn);
+            }
+            column += modes.get(i) == ParameterMetaData.parameterModeIn ? 0 : 1;
         }
-        return new TarnParameterMetaData(types, outputCount());
+        return new TarnParameterMetaData(types, modes);
     }
 
     // JDBC forbids the methods that take SQL text on a prepared statement.

@@ -190,7 +190,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
         try {
             requireOpen();
             return KeyColumns.prepare(
-                    escapeProcessing ? EscapeTranslator.translate(sql) : sql,
+                    escapeProcessing ? EscapeTranslator.translate(sql, connection.session()) : sql,
                     requested,
                     text -> connection.session().prepare(text, timeoutNanos, cancellation));
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {

@@ -1,5 +1,7 @@
 package org.tarndb.jdbc;
 
+import java.util.BitSet;
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,7 +18,7 @@ class EscapeTranslatorTest {
     @Test
     void returnsSqlWithoutEscapesUnchanged() {
         String sql = "SELECT 1";
-        assertSame(sql, EscapeTranslator.translate(sql));
+        assertSame(sql, translate(sql));
     }
 
     /** The examples of JDBC 4.3, section 13.4. */
@@ -46,7 +48,7 @@ class EscapeTranslatorTest {
                 "SELECT {fn sqrt(x)} | SELECT sqrt(x)",
             })
     void translatesEscapes(String escaped, String sql) {
-        assertEquals(normalizeSpaces(sql), normalizeSpaces(EscapeTranslator.translate(escaped)));
+        assertEquals(normalizeSpaces(sql), normalizeSpaces(translate(escaped)));
     }
 
     private static String normalizeSpaces(String sql) {
@@ -64,25 +66,25 @@ class EscapeTranslatorTest {
                 "SELECT '{",
             })
     void ignoresQuotesAndComments(String sql) {
-        assertEquals(sql, EscapeTranslator.translate(sql));
+        assertEquals(sql, translate(sql));
     }
 
     @Test
     void quotedBraceDoesNotEndEscape() {
-        assertEquals("SELECT LOWER('}')", EscapeTranslator.translate("SELECT {fn lcase('}')}"));
+        assertEquals("SELECT LOWER('}')", translate("SELECT {fn lcase('}')}"));
     }
 
     @Test
     void preservesNulCharacters() {
         assertEquals(
-                "SELECT DATE '2000-01-01', '\0', 1", EscapeTranslator.translate("SELECT {d '2000-01-01'}, '\0', 1"));
-        assertEquals("\0 DATE '2000-01-01'", EscapeTranslator.translate("\0 {d '2000-01-01'}"));
+                "SELECT DATE '2000-01-01', '\0', 1", translate("SELECT {d '2000-01-01'}, '\0', 1"));
+        assertEquals("\0 DATE '2000-01-01'", translate("\0 {d '2000-01-01'}"));
     }
 
     @ParameterizedTest
     @CsvSource({"'SELECT\n  {x 1}',2,3", "'SELECT {fn user()',1,18", "'{}',1,1"})
     void errorsHaveAPosition(String sql, int line, int column) {
-        TarnException e = assertThrows(TarnException.class, () -> EscapeTranslator.translate(sql));
+        TarnException e = assertThrows(TarnException.class, () -> translate(sql));
         assertEquals(ErrorCode.SYNTAX_ERROR, e.code());
         assertTrue(
                 String.valueOf(e.getMessage()).contains("line " + line + ", column " + column),
@@ -92,7 +94,11 @@ class EscapeTranslatorTest {
     @ParameterizedTest
     @ValueSource(strings = {"{?=call p(?)}", "{? = call p(?)}"})
     void rejectsResultParameterOutsideCallableStatement(String sql) {
-        TarnException e = assertThrows(TarnException.class, () -> EscapeTranslator.translate(sql));
+        TarnException e = assertThrows(TarnException.class, () -> translate(sql));
         assertEquals(ErrorCode.SYNTAX_ERROR, e.code());
+    }
+
+    private static String translate(String sql) {
+        return EscapeTranslator.translate(sql, name -> List.of(), new BitSet());
     }
 }

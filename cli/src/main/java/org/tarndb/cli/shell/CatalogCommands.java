@@ -18,6 +18,12 @@ final class CatalogCommands {
             SELECT name, table_name AS table, lower(phase) AS phase, rows_done AS done,
                 rows_total AS total, rows_per_second AS "rows/s", coalesce(error, wait_reason, '') AS detail
             FROM information_schema.tarn_jobs ORDER BY id""";
+    private static final String ROUTINES = """
+            SELECT nspname AS schema, proname AS name, CASE prokind WHEN 'p' THEN 'procedure' ELSE 'function' END AS type,
+                pg_get_function_arguments(p.oid) AS arguments, coalesce(pg_get_function_result(p.oid), '') AS result
+            FROM pg_proc p JOIN pg_namespace n ON n.oid = pronamespace
+            WHERE nspname <> 'pg_catalog' AND NOT pg_is_other_temp_schema(n.oid) ORDER BY 1, 2, 4""";
+
     /** A constraint or an index in the output of SHOW CREATE TABLE. */
     private static final Pattern DETAIL =
             Pattern.compile("(?m)^(?:    |ALTER TABLE .*? ADD |CREATE )((?:CONSTRAINT|(?:UNIQUE )?INDEX) .*?)[,;]?$");
@@ -37,6 +43,10 @@ final class CatalogCommands {
 
     void listIndexes(String pattern) throws SQLException, IOException {
         client.print("SHOW INDEXES", matching(pattern));
+    }
+
+    void listRoutines(String pattern) throws SQLException, IOException {
+        client.print(ROUTINES, matching(pattern));
     }
 
     void listConnections() throws SQLException, IOException {

@@ -14,6 +14,7 @@ enum MetaCommand {
     DT("[PATTERN]", "List tables; * and ? are wildcards"),
     DV("[PATTERN]", "List views"),
     DI("[PATTERN]", "List indexes"),
+    DF("[PATTERN]", "List functions and procedures"),
     JOBS("", "List online schema changes"),
     CONNECTIONS("", "List the server's connections"),
     IMPORT("FILE TABLE [OPT...]", "Load a CSV file; options: delimiter=C, encoding=NAME"),

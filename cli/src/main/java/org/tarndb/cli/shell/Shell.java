@@ -192,6 +192,7 @@ final class Shell {
             case D -> catalog.describe(first);
             case DT -> catalog.listRelations("table", first);
             case DV -> catalog.listRelations("view", first);
+            case DF -> catalog.listRoutines(first);
             case DI -> catalog.listIndexes(first);
             case JOBS -> catalog.listJobs();
             case CONNECTIONS -> catalog.listConnections();

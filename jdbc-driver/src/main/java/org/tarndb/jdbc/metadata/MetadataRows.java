@@ -1,5 +1,6 @@
 package org.tarndb.jdbc.metadata;
 
+import java.util.Collections;
 import java.sql.DatabaseMetaData;
 import java.sql.Types;
 import java.util.ArrayList;
@@ -290,12 +291,12 @@ public final class MetadataRows {
     public static Rows functions(
             Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (FunctionInfo function : findFunctions(session, catalog, schemaPattern, pattern)) {
+        for (FunctionInfo function : findRoutines(session, catalog, schemaPattern, pattern, false)) {
             int type =
                     function.returnsRows() ? DatabaseMetaData.functionReturnsTable : DatabaseMetaData.functionNoTable;
             rows.add(row(
                     TableInfo.CATALOG,
-                    FunctionInfo.SCHEMA,
+                    function.schema(),
                     function.name(),
                     function.description(),
                     type,
@@ -311,13 +312,16 @@ public final class MetadataRows {
             @Nullable String pattern,
             @Nullable String columnPattern) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (FunctionInfo function : findFunctions(session, catalog, schemaPattern, pattern)) {
+        for (FunctionInfo function : findRoutines(session, catalog, schemaPattern, pattern, false)) {
             if (!function.returnsRows()) {
                 rows.add(functionColumn(function, function.results().get(0), DatabaseMetaData.functionReturn, 0));
             }
             for (int i = 0; i < function.parameters().size(); i++) {
-                rows.add(functionColumn(
-                        function, function.parameters().get(i), DatabaseMetaData.functionColumnIn, i + 1));
+                FunctionInfo.Value value = function.parameters().get(i);
+                int role = !value.output()
+                        ? DatabaseMetaData.functionColumnIn
+                        : value.input() ? DatabaseMetaData.functionColumnInOut : DatabaseMetaData.functionColumnOut;
+                rows.add(functionColumn(function, value, role, i + 1));
             }
             for (int i = 0; function.returnsRows() && i < function.results().size(); i++) {
                 rows.add(functionColumn(
@@ -333,10 +337,10 @@ public final class MetadataRows {
             FunctionInfo function, FunctionInfo.Value value, int role, int position) {
         SqlType type = Objects.requireNonNullElse(value.type(), SqlType.UNKNOWN);
         String name = Objects.requireNonNullElse(
-                value.name(), role == DatabaseMetaData.functionColumnIn ? "$" + position : "returnValue");
+                value.name(), position == 0 || role == DatabaseMetaData.functionColumnResult ? "returnValue" : "$" + position);
         return row(
                 TableInfo.CATALOG,
-                FunctionInfo.SCHEMA,
+                function.schema(),
                 function.name(),
                 name,
                 role,
@@ -354,15 +358,57 @@ public final class MetadataRows {
                 function.specificName());
     }
 
-    private static List<FunctionInfo> findFunctions(
+    public static Rows procedures(
             Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
-        if (!matches(catalog, TableInfo.CATALOG) || !like(schemaPattern).test(FunctionInfo.SCHEMA)) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (FunctionInfo procedure : findRoutines(session, catalog, schemaPattern, pattern, true)) {
+            int type = procedure.parameters().stream().anyMatch(FunctionInfo.Value::output)
+                    ? DatabaseMetaData.procedureReturnsResult
+                    : DatabaseMetaData.procedureNoResult;
+            rows.add(row(
+                    TableInfo.CATALOG, procedure.schema(), procedure.name(), null, null, null, procedure.description(), type, procedure.specificName()));
+        }
+        return toRows(MetadataColumns.PROCEDURES, rows);
+    }
+
+    public static Rows procedureColumns(
+            Session session,
+            @Nullable String catalog,
+            @Nullable String schemaPattern,
+            @Nullable String pattern,
+            @Nullable String columnPattern) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        Predicate<String> names = like(columnPattern);
+        for (FunctionInfo procedure : findRoutines(session, catalog, schemaPattern, pattern, true)) {
+            for (int i = 0; i < procedure.parameters().size(); i++) {
+                FunctionInfo.Value value = procedure.parameters().get(i);
+                int role = !value.output()
+                        ? DatabaseMetaData.procedureColumnIn
+                        : value.input() ? DatabaseMetaData.procedureColumnInOut : DatabaseMetaData.procedureColumnOut;
+                List<@Nullable Object> row = new ArrayList<>(Arrays.asList(functionColumn(procedure, value, role, i + 1)));
+                row.addAll(13, Collections.nCopies(3, null)); // COLUMN_DEF, SQL_DATA_TYPE and SQL_DATETIME_SUB
+                if (names.test(String.valueOf(row.get(3)))) {
+                    rows.add(row.toArray());
+                }
+            }
+        }
+        return toRows(MetadataColumns.PROCEDURE_COLUMNS, rows);
+    }
+
+    private static List<FunctionInfo> findRoutines(
+            Session session,
+            @Nullable String catalog,
+            @Nullable String schemaPattern,
+            @Nullable String pattern,
+            boolean procedures) {
+        if (!matches(catalog, TableInfo.CATALOG)) {
             return List.of();
         }
+        Predicate<String> schemas = like(schemaPattern);
         Predicate<String> names = like(pattern);
         return session.functions().stream()
-                .filter(function -> names.test(function.name()))
-                .sorted(Comparator.comparing(FunctionInfo::specificName))
+                .filter(found -> found.procedure() == procedures && schemas.test(found.schema()) && names.test(found.name()))
+                .sorted(Comparator.comparing(FunctionInfo::schema).thenComparing(FunctionInfo::specificName))
                 .toList();
     }
 

@@ -121,11 +121,29 @@ public final class BindContext {
         return context;
     }
 
-    /** Resolves names as the body of a new routine will: with its own search path, and with the routine in the catalog. */
-    public void enterRoutine(RoutineDef routine) {
+    /** Creates the context for an index whose expressions call {@linkplain IndexShape#routines stored functions}. */
+    public static BindContext ofIndex(List<RoutineDef> routines) {
+        Catalog catalog = Catalog.empty();
+        for (RoutineDef routine : routines) {
+            catalog = catalog.withSchema(routine.name().schema()).withObject(routine);
+        }
+        return ofStoredSql(catalog);
+    }
+
+    public BindContext withoutInlining() {
+        inlinedBodies = MAX_INLINED_BODIES;
+        return this;
+    }
+
+    private SearchPath pathOf(RoutineDef routine) {
         String path = routine.attributes().settings().get("search_path");
         List<String> schemas = path == null ? null : Identifiers.split(path, ',');
-        sessionPath = schemas == null ? sessionPath : sessionPath.withSchemas(schemas);
+        return schemas == null ? sessionPath : sessionPath.withSchemas(schemas);
+    }
+
+    /** Resolves names as the body of a new routine will: with its own search path, and with the routine in the catalog. */
+    public void enterRoutine(RoutineDef routine) {
+        sessionPath = pathOf(routine);
         if (routine.name().isTemporary()) {
             sessionPath = sessionPath.withTemporarySchema(routine.name().schema());
         }
@@ -276,7 +294,7 @@ public final class BindContext {
                 || (user != null && !new Authorizer(names.catalog(), user.id()).has(routine, Privilege.EXECUTE))) {
             return null;
         }
-        BindContext inner = new BindContext(new NameResolver(names.catalog(), sessionPath), null, cancellation);
+        BindContext inner = new BindContext(new NameResolver(names.catalog(), pathOf(routine)), null, cancellation);
         inner.root = root;
         inner.depth = depth;
         inner.inlining =
@@ -288,6 +306,7 @@ public final class BindContext {
         if (body != null) {
             sideEffects += inner.sideEffects;
             stateful |= inner.stateful;
+            coercer.addRoutines(inner.coercer);
         }
         return body;
     }

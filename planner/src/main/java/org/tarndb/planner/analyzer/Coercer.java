@@ -1,5 +1,8 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.tarndb.parser.ast.expression.Expression;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -41,6 +44,8 @@ public final class Coercer {
     private final IdentityHashMap<Object, SqlType> literalTypes = new IdentityHashMap<>(0);
     private final IdentityHashMap<Object, String> fixedLiterals = new IdentityHashMap<>(0);
     private final IdentityHashMap<QualifiedName, RoutineDef> routines = new IdentityHashMap<>(0);
+    private final IdentityHashMap<Expression, SqlType> argumentTypes = new IdentityHashMap<>(0);
+    private final List<RoutineDef> called = new ArrayList<>(0);
     private @Nullable EvaluationContext definingStatement;
 
     Coercer(BindContext context) {
@@ -180,8 +185,27 @@ public final class Coercer {
         return literalTypes.get(literal);
     }
 
+    /** Returns the stored routines that the bound SQL calls, including those in the bodies of inlined functions. */
+    public Set<RoutineDef> routines() {
+        return new LinkedHashSet<>(called);
+    }
+
+    void addRoutines(Coercer inlined) {
+        called.addAll(inlined.called);
+    }
+
+    void setArgumentType(Expression argument, SqlType type) {
+        argumentTypes.put(argument, type);
+    }
+
+    /** Returns the type to which an argument of a stored routine is converted implicitly, or null. */
+    public @Nullable SqlType argumentType(Expression argument) {
+        return argumentTypes.get(argument);
+    }
+
     void setRoutine(QualifiedName name, RoutineDef routine) {
         routines.put(name, routine);
+        called.add(routine);
     }
 
     /** Returns the stored routine that the name instance of a bound call denotes, or null if it is built in. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.Objects;
 import java.util.List;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
@@ -14,17 +15,6 @@ import org.tarndb.storage.catalog.SearchPath;
 public final class DefaultBinder {
     private DefaultBinder() {}
 
-    /** Binds a column's default outside a statement. */
-    public static Expr require(ColumnDef column) {
-        Catalog types = NameResolver.ofTypes(List.of(column)).catalog();
-        for (DomainDef.Use use : column.domain() == null
-                ? List.<DomainDef.Use>of()
-                : column.domain().chain()) {
-            types = types.withSchema(use.definition().name().schema()).withObject(use.definition());
-        }
-        return bind(column, BindContext.of(types, SearchPath.DEFAULT));
-    }
-
     /** Binds a column's default. Returns a NULL literal if it has none or is computed from other columns. */
     public static Expr bind(ColumnDef column, BindContext context) {
         String sql = column.effectiveDefault();
@@ -32,7 +22,8 @@ public final class DefaultBinder {
             return Literal.ofNull(column.type());
         }
         Expression node = new SqlParser().parseExpression(sql);
-        return context.inStoredSql(() -> context.coercer()
+        ColumnDef source = column.expression() != null ? column : Objects.requireNonNull(column.scalarDomain()).value();
+        return context.inStoredSql(Objects.requireNonNull(source.expression()), () -> context.coercer()
                 .assign(
                         new ExpressionBinder(context, new RowScope(), "DEFAULT expressions")
                                 .bindFor(node, column.type()),

@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.storage.catalog.IndexDef;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import org.tarndb.parser.SqlParser;
@@ -19,11 +21,21 @@ public final class IndexTerms {
     public static TableTerms of(TableDef table, Catalog catalog) {
         TableTerms terms = CACHE.getIfPresent(table);
         if (terms == null) {
-            ExpressionBinder binder = new ExpressionBinder(
-                    BindContext.ofStoredSql(catalog), RowScope.of(table, null), "index expressions");
-            terms = TableTerms.of(table, sql -> binder.bind(new SqlParser().parseExpression(sql)));
+            terms = TableTerms.of(table, sql -> bind(table, sql, catalog));
             CACHE.put(table, terms);
         }
         return terms;
+    }
+
+    /** Binds an expression with the functions that the index's entries are derived from. */
+    private static Expr bind(TableDef table, String sql, Catalog catalog) {
+        BindContext context = table.indexes().stream()
+                .map(IndexDef::shape)
+                .filter(shape -> !shape.routines().isEmpty() && shape.expressions().contains(sql))
+                .findFirst()
+                .map(shape -> BindContext.ofIndex(shape.routines()))
+                .orElseGet(() -> BindContext.ofStoredSql(catalog));
+        return new ExpressionBinder(context, RowScope.of(table, null), "index expressions")
+                .bind(new SqlParser().parseExpression(sql));
     }
 }

@@ -1,5 +1,8 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.planner.catalog.PgRoutines;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -61,6 +64,7 @@ public final class RoutineBinder {
     private static final Set<String> CONSTRUCTS = Set.of("coalesce", "greatest", "least", "nullif", "grouping");
 
     private static final int MAX_INLINED_NODES = 1000;
+    private static final Pattern SOLE_RETURN = Pattern.compile("(?is)begin\\s++return\\b(.*)");
 
     /**
      * A resolved call.
@@ -93,12 +97,15 @@ public final class RoutineBinder {
             return null;
         }
         NameResolver names = context.names();
+        if (name.parts().size() > 2) {
+            names.resolve(name); // Checks the name of the database.
+        }
         List<@Nullable List<RoutineDef>> path = new ArrayList<>();
         boolean found = false;
         // Stored SQL is fully qualified, and may name the temporary schema of any session.
         for (String schema : context.isStoredSql()
                 ? List.of(name.texts().get(name.parts().size() - 2))
-                : Routines.schemasFor(name, names)) {
+                : PgRoutines.schemasFor(name.texts(), names.path(), names.catalog())) {
             List<RoutineDef> routines = names.catalog().routines(new ObjectName(schema, last)).stream()
                     .filter(context::mayCall)
                     .toList();
@@ -219,6 +226,12 @@ public final class RoutineBinder {
                 continue;
             }
             target = isExpanded(match, position) ? RoutineMatch.elementOf(target) : target;
+            if (i < nodes.size()
+                    && definition.parameters().get(position).pseudo() == null
+                    && target.domain() == null
+                    && !all.get(i).type().unconstrained().equals(target.type().unconstrained())) {
+                context.coercer().setArgumentType(nodes.get(i), target.type());
+            }
             DomainDef.Use domain = i < nodes.size() ? context.domains().of(nodes.get(i)) : null;
             byParameter.computeIfAbsent(position, unused -> new ArrayList<>()).add(convert(all.get(i), domain, target));
         }
@@ -293,10 +306,17 @@ public final class RoutineBinder {
         }
     }
 
-    /** Returns the expression of a body that is a single {@code SELECT expression}, or null. */
+    /** Returns the expression of a body that is a single {@code SELECT} or {@code RETURN} of it, or null. */
     private static @Nullable Expression soleExpression(RoutineDef definition) {
-        List<ScriptStatement> statements =
-                ScriptSplitter.split(definition.body().text());
+        List<ScriptStatement> statements = ScriptSplitter.split(definition.body().text());
+        if (!definition.language().equals(RoutineDef.SQL)) {
+            Matcher value = statements.size() == 2 && statements.get(1).text().equalsIgnoreCase("end")
+                    ? SOLE_RETURN.matcher(statements.get(0).text())
+                    : null;
+            return value != null && value.matches() && definition.outputs().isEmpty()
+                    ? new SqlParser().parseExpression(value.group(1))
+                    : null;
+        }
         if (statements.size() != 1
                 || !(new SqlParser().parse(statements.get(0).text()) instanceof Select select)
                 || select.items().size() != 1
@@ -316,12 +336,12 @@ public final class RoutineBinder {
         return whole.equals(plain) ? item.expression() : null;
     }
 
-    /** Returns the body of a SQL function with the arguments in place of the parameters, or null if a call is needed. */
+    /** Returns the body of a function with the arguments in place of the parameters, or null if a call is needed. */
     private @Nullable Expr inline(Routine routine, List<Expr> arguments) {
         RoutineDef definition = routine.definition();
         List<ColumnDef> inputs = routine.inputs();
-        if (!definition.language().equals(RoutineDef.SQL)
-                || definition.attributes().changesSession()
+        if ((!definition.language().equals(RoutineDef.SQL) && definition.volatility() != RoutineDef.Volatility.IMMUTABLE)
+                || !Set.of("search_path").containsAll(definition.attributes().settings().keySet())
                 || definition.returnsVoid()
                 || routine.result().domain() != null
                 || routine.result().type().kind() == TypeKind.ROW
@@ -360,7 +380,11 @@ public final class RoutineBinder {
     }
 
     private static @Nullable Expr substitute(Expr body, RoutineDef definition, List<Expr> arguments) {
-        if (definition.volatility() == RoutineDef.Volatility.IMMUTABLE
+        boolean changesSession = definition.attributes().changesSession();
+        if (changesSession && Exprs.contains(body, RoutineBinder::isStoredCall)) {
+            return null;
+        }
+        if (changesSession || definition.volatility() == RoutineDef.Volatility.IMMUTABLE
                 ? Exprs.dependsOnSession(body)
                 : definition.volatility() == RoutineDef.Volatility.STABLE && Exprs.isVolatile(body)) {
             return null;

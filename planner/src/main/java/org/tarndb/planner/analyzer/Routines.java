@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.planner.catalog.PgRoutines;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.HashSet;
@@ -34,26 +35,8 @@ public final class Routines {
 
     private Routines() {}
 
-    /** Returns the schemas to search for a name. The temporary schema must be named, so that it cannot hide others. */
-    static List<String> schemasFor(QualifiedName name, NameResolver names) {
-        if (!name.isSimple()) {
-            return List.of(names.resolve(name).schema());
-        }
-        List<String> schemas = PgNames.lookupOrder(names.path(), names.catalog());
-        schemas.removeIf(SearchPath::isTemporary);
-        return schemas;
-    }
-
-    /** Returns the routines with a name that are not hidden by one with the same input types earlier in the path. */
-    public static List<RoutineDef> visible(NameResolver names, QualifiedName name) {
-        Set<List<Long>> seen = new HashSet<>();
-        return schemasFor(name, names).stream()
-                .flatMap(schema -> names
-                        .catalog()
-                        .routines(new ObjectName(schema, name.last().text()))
-                        .stream())
-                .filter(routine -> seen.add(routine.inputOids()))
-                .toList();
+    static List<RoutineDef> visible(NameResolver names, QualifiedName name) {
+        return PgRoutines.visible(name.texts(), names.path(), names.catalog());
     }
 
     /** Returns the routine with exactly the given input types, or null. */

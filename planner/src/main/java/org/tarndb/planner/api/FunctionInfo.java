@@ -1,26 +1,61 @@
 package org.tarndb.planner.api;
 
-import java.util.List;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.catalog.Catalog;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.util.List;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.RoutineDef;
 
 /**
- * A description of one overload of a function, for client tools.
+ * A description of one overload of a function or procedure, for client tools.
  *
- * @param results the result, or the columns of a function that returns rows
+ * @param description the description of a built-in function, or the comment on a stored one
+ * @param results the result, or the columns of a function that returns rows. Empty for a procedure.
  */
 public record FunctionInfo(
-        String name, String description, List<Value> parameters, List<Value> results, boolean returnsRows) {
-    /** The schema of all functions. */
-    public static final String SCHEMA = Catalog.PG_CATALOG;
+        String schema,
+        String name,
+        @Nullable String description,
+        boolean procedure,
+        List<Value> parameters,
+        List<Value> results,
+        boolean returnsRows) {
 
     /** A parameter or a result. The type is null for a pseudo-type such as {@code anyelement}. */
-    public record Value(@Nullable String name, @Nullable SqlType type, String typeName) {}
+    public record Value(@Nullable String name, @Nullable SqlType type, String typeName, boolean input, boolean output) {
 
-    /** Returns the name and the parameter types, which identify the overload. */
+        private static Value of(RoutineDef.Parameter parameter) {
+            SqlType type = parameter.pseudo() == null ? parameter.value().type() : null;
+            return new Value(
+                    parameter.name().isEmpty() ? null : parameter.name(),
+                    type,
+                    type == null || parameter.value().domain() != null ? parameter.typeName() : type.shortName(),
+                    parameter.mode().isInput(),
+                    parameter.mode().isOutput());
+        }
+    }
+
+    /** Describes a stored routine. */
+    public static FunctionInfo of(RoutineDef routine, Catalog catalog) {
+        List<RoutineDef.Parameter> results =
+                routine.returnsSet() && !routine.outputs().isEmpty() ? routine.outputs() : List.of(routine.result());
+        return new FunctionInfo(
+                routine.name().schema(),
+                routine.name().name(),
+                catalog.comment(ObjectAddress.of(routine)),
+                routine.procedure(),
+                routine.parameters().stream()
+                        .filter(parameter -> parameter.mode() != RoutineDef.Mode.TABLE)
+                        .map(Value::of)
+                        .toList(),
+                routine.procedure() ? List.of() : results.stream().map(Value::of).toList(),
+                routine.returnsSet());
+    }
+
+    /** Returns the name and the input types, which identify the overload. */
     public String specificName() {
-        return parameters.stream().map(Value::typeName).collect(Collectors.joining(", ", name + "(", ")"));
+        return parameters.stream().filter(Value::input).map(Value::typeName).collect(Collectors.joining(", ", name + "(", ")"));
     }
 }

@@ -165,8 +165,11 @@ public interface Session extends AutoCloseable {
     /** Describes the views in {@link TableInfo#SYSTEM_SCHEMA} that pass a filter. */
     List<TableInfo> systemViews(TableInfo.Filter filter);
 
-    /** Describes all overloads of the built-in and application functions. */
+    /** Describes all overloads of the built-in, application and stored functions, and all procedures. */
     List<FunctionInfo> functions();
+
+    /** Describes the stored routines that a call could denote. The name is SQL text, such as {@code app."F"}. */
+    List<FunctionInfo> routines(String name);
 
     /** Returns the reserved keywords in upper case and alphabetical order. Thread-safe. */
     Set<String> reservedWords();

@@ -1,5 +1,8 @@
 package org.tarndb.planner.catalog;
 
+import java.util.stream.Collectors;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.RoutineDef;
 import static org.tarndb.parser.Identifiers.quote;
 
 import java.util.ArrayList;
@@ -115,6 +118,28 @@ public record PgNames(PgObjects objects, SearchPath path) {
                 : TypeOids.withModifier(type.type(), modifier.intValue()).toString();
     }
 
+    /** Returns the name of the type of a parameter. */
+    public String printType(ColumnDef value) {
+        return printType(Objects.requireNonNull(objects.type(value.typeOid())), null);
+    }
+
+    /** Returns the visible routines with a name, except for temporary ones unless it is qualified. */
+    public List<RoutineDef> findRoutines(String text) {
+        return PgRoutines.visible(split(text, 3), path, objects.catalog());
+    }
+
+    public boolean isVisible(RoutineDef routine) {
+        return findRoutines(quote(routine.name().name())).contains(routine);
+    }
+
+    /** Returns the name of a routine and its input types, as {@code regprocedure} shows them. */
+    public String printSignature(RoutineDef routine) {
+        return (isVisible(routine) ? quote(routine.name().name()) : qualified(routine.name()))
+                + routine.inputOids().stream()
+                        .map(oid -> printType(Objects.requireNonNull(objects.type(oid)), null))
+                        .collect(Collectors.joining(",", "(", ")"));
+    }
+
     /** Returns the kind, schema, name and qualified identity of an object, as {@code pg_identify_object} does. */
     public @Nullable Object[] identify(PgObjects.Location location) {
         if (location.classOid() == PgObjects.PG_REWRITE_OID) {
@@ -156,6 +181,10 @@ public record PgNames(PgObjects objects, SearchPath path) {
                     name + " on " + qualified(object.name())
                 };
             case TRIGGER -> new @Nullable Object[] {"trigger", null, null, name + " on " + qualified(object.name())};
+            case FUNCTION, PROCEDURE ->
+                new @Nullable Object[] {
+                    kind, schema, null, new PgNames(objects, SearchPath.of()).printSignature((RoutineDef) object)
+                };
             case DEFAULT ->
                 new @Nullable Object[] {"default value", null, null, "for " + qualified(object.name()) + "." + name};
             default -> new Object[] {address.kind().label(), schema, name, schema + "." + name};

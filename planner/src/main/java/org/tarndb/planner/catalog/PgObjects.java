@@ -1,5 +1,7 @@
 package org.tarndb.planner.catalog;
 
+import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.storage.catalog.RoutineDef;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -56,6 +58,7 @@ public final class PgObjects {
     public static final long PG_CONSTRAINT_OID = 2606;
 
     public static final long PG_TYPE_OID = 1247;
+    public static final long PG_PROC_OID = 1255;
     private static final long PG_ATTRDEF_OID = 2604;
     private static final long PG_NAMESPACE_OID = 2615;
     public static final long PG_REWRITE_OID = 2618;
@@ -67,7 +70,7 @@ public final class PgObjects {
     private static final Map<String, Long> SYSTEM_OIDS = Map.ofEntries(
             entry("pg_type", PG_TYPE_OID),
             entry("pg_attribute", 1249L),
-            entry("pg_proc", 1255L),
+            entry("pg_proc", PG_PROC_OID),
             entry("pg_class", PG_CLASS_OID),
             entry("pg_database", 1262L),
             entry("pg_attrdef", PG_ATTRDEF_OID),
@@ -102,6 +105,12 @@ public final class PgObjects {
                 ObjectName name = new ObjectName(Catalog.PG_CATALOG, type.name());
                 types.addAll(withArray(
                         new PgType(type.oid(), name, type.type(), type.length(), type.arrayOid(), null, null)));
+            }
+            for (PseudoType type : PseudoType.values()) {
+                if (type != PseudoType.RECORD) {
+                    ObjectName name = new ObjectName(Catalog.PG_CATALOG, type.sqlName());
+                    types.add(new PgType(type.oid(), name, SqlType.UNKNOWN, type.isArray() ? -1 : 4, 0, null, null));
+                }
             }
             relationsByKey.putAll(relations.stream().collect(groupingBy(PgRelation::oid)));
             relationsByKey.putAll(
@@ -355,6 +364,7 @@ public final class PgObjects {
         return switch (address.kind()) {
             case SCHEMA -> new Location(PG_NAMESPACE_OID, schemas.getOrDefault(address.name(), 0L), 0);
             case TYPE -> new Location(PG_TYPE_OID, oid, 0);
+            case FUNCTION, PROCEDURE -> new Location(PG_PROC_OID, oid, 0);
             case DEFAULT ->
                 catalog.object(address.id()) instanceof DomainDef
                         ? new Location(PG_TYPE_OID, oid, 0)
@@ -460,6 +470,12 @@ public final class PgObjects {
 
     public @Nullable PgRelation relation(ObjectName name) {
         return inSchema(name, name.name()).relation(relation -> relation.name().equals(name));
+    }
+
+    public @Nullable RoutineDef routine(long oid) {
+        return catalog.object(TypeOids.objectIdOf(oid)) instanceof RoutineDef routine && TypeOids.ofObject(routine.id()) == oid
+                ? routine
+                : null;
     }
 
     public @Nullable PgConstraint constraint(long oid) {

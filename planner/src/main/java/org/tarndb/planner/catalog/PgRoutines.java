@@ -1,5 +1,9 @@
 package org.tarndb.planner.catalog;
 
+import java.util.HashSet;
+import java.util.Set;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
@@ -20,10 +24,29 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Mode;
 import org.tarndb.storage.catalog.RoutineDef.Parameter;
 
-/** The SQL text of stored routines, as dumps and {@code pg_get_functiondef} show it. */
+/** The lookup of stored routines, and their SQL text as dumps and {@code pg_get_functiondef} show it. */
 public final class PgRoutines {
 
     private PgRoutines() {}
+
+    /** Returns the schemas to search for a name. The temporary schema must be named, so that it cannot hide others. */
+    public static List<String> schemasFor(List<String> name, SearchPath path, Catalog catalog) {
+        if (name.size() > 1) {
+            return Stream.of(path.expand(name.get(name.size() - 2))).filter(path::canAccess).toList();
+        }
+        List<String> schemas = PgNames.lookupOrder(path, catalog);
+        schemas.removeIf(SearchPath::isTemporary);
+        return schemas;
+    }
+
+    /** Returns the routines with a name that are not hidden by one with the same input types earlier in the path. */
+    public static List<RoutineDef> visible(List<String> name, SearchPath path, Catalog catalog) {
+        Set<List<Long>> seen = new HashSet<>();
+        return schemasFor(name, path, catalog).stream()
+                .flatMap(schema -> catalog.routines(new ObjectName(schema, name.get(name.size() - 1))).stream())
+                .filter(routine -> seen.add(routine.inputOids()))
+                .toList();
+    }
 
     private static String type(Parameter parameter, Function<ColumnDef, String> types) {
         return parameter.pseudo() == null ? types.apply(parameter.value()) : parameter.typeName();
@@ -33,7 +56,7 @@ public final class PgRoutines {
     public static String arguments(RoutineDef routine, boolean withDefaults, Function<ColumnDef, String> types) {
         StringJoiner list = new StringJoiner(", ");
         for (Parameter parameter : routine.parameters()) {
-            String value = withDefaults ? parameter.value().defaultSql() : null;
+            String value = withDefaults ? (parameter.pseudo() == null ? PgExpressions.defaultOf(parameter.value()) : parameter.value().defaultSql()) : null;
             if (parameter.mode() != Mode.TABLE) {
                 list.add((parameter.mode() == Mode.IN && !routine.procedure() ? "" : parameter.mode() + " ")
                         + named(parameter, types)

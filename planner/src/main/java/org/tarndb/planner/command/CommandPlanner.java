@@ -66,7 +66,7 @@ public final class CommandPlanner {
 
     private static @Nullable Object[] verifyCheckConstraint(
             DatabaseVersion version, TableDef table, CheckDef check, StatementContext context) {
-        CheckCondition condition = CheckCondition.compile(new SqlParser().parseExpression(check.sql()), table);
+        CheckCondition condition = CheckCondition.compile(check.condition(), table, context);
         TableView view = VersionReadView.of(version).table(table);
         RowCursor rows = view.scan(KeyRange.all(), false);
         String firstViolation = null;

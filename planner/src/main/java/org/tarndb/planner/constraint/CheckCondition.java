@@ -1,5 +1,9 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.parser.SqlParser;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.StoredSql;
 import java.util.List;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.expr.Call;
@@ -17,7 +21,25 @@ import org.tarndb.storage.type.SqlType;
 public record CheckCondition(CompiledRowExpression expression) {
     /** Compiles a condition over the columns of a table. */
     public static CheckCondition compile(Expression node, TableDef table) {
-        BoundRowExpression condition = new RowExpressionBinder(table, "check constraint", node).bindCheck();
+        return of(new RowExpressionBinder(table, "check constraint", node).bindCheck());
+    }
+
+    /** Compiles a stored condition. If it calls stored functions, the result is valid only for the session's catalog. */
+    public static CheckCondition compile(StoredSql sql, TableDef table, EvaluationContext statement) {
+        Expression node = new SqlParser().parseExpression(sql.text());
+        if (!sql.callsRoutines()) {
+            return compile(node, table);
+        }
+        // Sessions share the result, but the bodies depend on their search paths and privileges.
+        BindContext context = BindContext.ofStoredSql(catalogOf(statement)).withoutInlining();
+        return of(context.inStoredSql(sql, new RowExpressionBinder(table, "check constraint", node, context)::bindCheck));
+    }
+
+    static Catalog catalogOf(EvaluationContext statement) {
+        return statement.session().services().catalog().catalog();
+    }
+
+    private static CheckCondition of(BoundRowExpression condition) {
         return new CheckCondition(new BoundRowExpression(
                         Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, condition.expr()), condition.columns())
                 .compile());

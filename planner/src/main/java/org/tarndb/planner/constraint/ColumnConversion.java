@@ -46,7 +46,8 @@ public final class ColumnConversion implements RowExpression {
         this.column = column;
         this.label = table.name() + "." + column.name();
         this.context = context;
-        this.input = check != null && Exprs.input(check) == Input.SESSION ? Input.SESSION : Exprs.input(value);
+        // A job has no catalog in which to find a stored function, even one that could be inlined.
+        this.input = !names.coercer().routines().isEmpty() || (check != null && Exprs.input(check) == Input.SESSION) ? Input.SESSION : Exprs.input(value);
         this.expression = value;
     }
 

@@ -1,5 +1,7 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.planner.analyzer.RoutineBinder;
+import org.tarndb.storage.catalog.RoutineDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
@@ -36,14 +38,27 @@ public final class RowExpressionBinder {
      * reads. {@code description} is the role of the expression in errors, such as "check constraint".
      */
     public RowExpressionBinder(TableDef table, String description, Expression node) {
+        this(table, description, node, List.of());
+    }
+
+    /** Creates a binder for an index. If it has {@linkplain IndexShape#routines functions}, it can name nothing else. */
+    public RowExpressionBinder(TableDef table, String description, Expression node, List<RoutineDef> routines) {
+        this(table, description, node, routines.isEmpty() ? contextOf(table, node) : BindContext.ofIndex(routines));
+    }
+
+    RowExpressionBinder(TableDef table, String description, Expression node, BindContext context) {
         this.table = table;
         this.description = description;
         this.node = node;
+        this.context = context;
+    }
+
+    private static BindContext contextOf(TableDef table, Expression node) {
         List<String> used = RowExpressionService.columnNames(node);
         NameResolver types = NameResolver.ofTypes(table.columns().stream()
                 .filter(column -> used.contains(column.name()))
                 .toList());
-        this.context = BindContext.of(types.catalog(), types.path());
+        return BindContext.of(types.catalog(), types.path());
     }
 
     public Coercer coercer() {
@@ -89,6 +104,12 @@ public final class RowExpressionBinder {
                 throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
                         .withDetail("Function " + call.function().sqlName()
                                 + " can return different results for the same row.");
+            }
+            if (RoutineBinder.isStoredCall(part)) {
+                throw StatementErrors.unsupported("calling " + ((Call) part).function().sqlName() + " in an " + description, node)
+                        .withDetail("Recovery and replicas compute index entries too, so Tarn must be able to verify"
+                                + " that the function is immutable.")
+                        .withHint("Make its body a single expression over immutable functions, or index a generated column.");
             }
             if (part instanceof CastExpr cast
                     && !(cast.operand() instanceof Literal)

@@ -1,5 +1,6 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.storage.catalog.RoutineDef;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private record Parsed(Expression node, List<String> names) {}
 
     /** A cache key: the SQL text, and the names and types of the table columns that it references. */
-    private record Key(String sql, List<String> names, List<SqlType> types, List<TypeDef> definitions) {}
+    private record Key(String sql, List<String> names, List<SqlType> types, List<TypeDef> definitions, List<RoutineDef> routines) {}
 
     private static final Cache<String, Parsed> PARSED =
             Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
@@ -66,6 +67,11 @@ public final class RowExpressionService implements RowExpressionCompiler {
 
     @Override
     public RowExpression compile(TableDef table, String sql) {
+        return compile(table, sql, List.of());
+    }
+
+    @Override
+    public RowExpression compile(TableDef table, String sql, List<RoutineDef> routines) {
         List<String> names = new ArrayList<>();
         List<SqlType> types = new ArrayList<>();
         List<Integer> ordinals = new ArrayList<>();
@@ -77,7 +83,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
                 ordinals.add(ordinal);
             }
         }
-        CompiledRowExpression compiled = compileCached(table, new Key(sql, names, types, TypeDef.usedBy(types)));
+        CompiledRowExpression compiled = compileCached(table, new Key(sql, names, types, TypeDef.usedBy(types), routines));
         return compiled.withColumns(
                 compiled.columns().stream().map(ordinals::get).toList());
     }
@@ -185,7 +191,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private static CompiledRowExpression compileCached(TableDef table, Key key) {
         CompiledRowExpression cached = COMPILED.getIfPresent(key);
         if (cached == null) {
-            cached = new RowExpressionBinder(tableOf(table, key), "index expression", parseCached(key.sql).node)
+            cached = new RowExpressionBinder(tableOf(table, key), "index expression", parseCached(key.sql).node, key.routines)
                     .bind()
                     .compile();
             COMPILED.put(key, cached);

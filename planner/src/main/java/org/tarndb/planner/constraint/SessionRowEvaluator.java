@@ -1,5 +1,6 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.planner.analyzer.NameResolver;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -30,6 +31,8 @@ public final class SessionRowEvaluator implements RowEvaluator {
     private final Supplier<? extends EvaluationContext> context;
     /** The assembler of the table that a referential action last updated. */
     private @Nullable RowAssembler lastAssembler;
+
+    private @Nullable NameResolver lastNames;
 
     /**
      * Creates the evaluator for one session.
@@ -80,7 +83,9 @@ public final class SessionRowEvaluator implements RowEvaluator {
         @Nullable Object[] values = new @Nullable Object[ordinals.size()];
         for (int i = 0; i < values.length; i++) {
             int ordinal = ordinals.get(i);
-            Expr expr = DefaultBinder.require(table.columns().get(ordinal));
+            Expr expr = DefaultBinder.bind(
+                    table.columns().get(ordinal),
+                    BindContext.of(CheckCondition.catalogOf(evaluation), evaluation.session().searchPath()));
             Object value = ExprCompiler.compile(expr).value(evaluation);
             values[i] = assembler.assign(
                     ordinal, value, expr.type(), evaluation.session().zone());
@@ -90,8 +95,10 @@ public final class SessionRowEvaluator implements RowEvaluator {
 
     @Override
     public byte[] generate(Catalog catalog, TableDef table, List<Integer> assigned, @Nullable Object[] values) {
-        if (lastAssembler == null || lastAssembler.table() != table) {
-            lastAssembler = new TargetTable(table, BindContext.of(catalog, SearchPath.DEFAULT)).assembler();
+        NameResolver names = new NameResolver(catalog, context.get().session().searchPath());
+        if (lastAssembler == null || lastAssembler.table() != table || !names.equals(lastNames)) {
+            lastAssembler = new TargetTable(table, BindContext.of(catalog, names.path())).assembler();
+            lastNames = names;
         }
         for (int ordinal : assigned) {
             lastAssembler.checkDomain(ordinal, values, context.get());

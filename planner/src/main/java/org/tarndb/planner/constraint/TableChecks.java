@@ -1,5 +1,8 @@
 package org.tarndb.planner.constraint;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import java.lang.ref.WeakReference;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,12 +21,17 @@ public final class TableChecks {
 
     private final List<Check> checks = new ArrayList<>();
 
-    private TableChecks(TableDef table) {
-        SqlParser parser = new SqlParser();
+    /** The catalog that defines the stored functions of the conditions, or null if they call none. */
+    private final @Nullable WeakReference<Catalog> catalog;
+
+    private TableChecks(TableDef table, EvaluationContext context) {
+        catalog = table.checks().stream().anyMatch(check -> check.condition().callsRoutines())
+                ? new WeakReference<>(CheckCondition.catalogOf(context))
+                : null;
         for (CheckDef check : table.checks()) {
             checks.add(
                     check.notNull() ? 0 : checks.size(),
-                    new Check(check, CheckCondition.compile(parser.parseExpression(check.sql()), table)));
+                    new Check(check, CheckCondition.compile(check.condition(), table, context)));
         }
     }
 
@@ -81,8 +89,8 @@ public final class TableChecks {
         /** Returns the row validator for a table definition, which is looked up by identity. */
         public RowCheck of(TableDef table, EvaluationContext context) {
             TableChecks checks = compiled.getIfPresent(table);
-            if (checks == null) {
-                checks = new TableChecks(table);
+            if (checks == null || (checks.catalog != null && !checks.catalog.refersTo(CheckCondition.catalogOf(context)))) {
+                checks = new TableChecks(table, context);
                 compiled.put(table, checks);
             }
             return checks.of(table, context);

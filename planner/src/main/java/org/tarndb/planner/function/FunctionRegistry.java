@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.catalog.Catalog;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -158,8 +159,7 @@ public final class FunctionRegistry {
                 .flatMap(declaration -> Signature.parseAll(declaration.signature).stream()
                         .filter(signature -> !Signature.isOperator(signature.name()))
                         .map(signature -> new FunctionInfo(
-                                signature.name(),
-                                declaration.description,
+                                Catalog.PG_CATALOG, signature.name(), declaration.description, false,
                                 describe(signature.parameters()),
                                 describe(signature.results()),
                                 declaration.kind == FunctionDefinition.Kind.SET_RETURNING)))
@@ -172,11 +172,11 @@ public final class FunctionRegistry {
                         ? new FunctionInfo.Value(
                                 parameter.name(),
                                 concrete.type(),
-                                concrete.type().shortName())
+                                concrete.type().shortName(), true, false)
                         : new FunctionInfo.Value(
                                 parameter.name(),
                                 null,
-                                parameter.type().toString().toLowerCase(Locale.ROOT)))
+                                parameter.type().toString().toLowerCase(Locale.ROOT), true, false))
                 .toList();
     }
 

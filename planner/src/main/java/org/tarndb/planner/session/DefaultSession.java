@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.catalog.PgRoutines;
+import org.tarndb.storage.catalog.RoutineDef;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
@@ -473,7 +475,22 @@ public final class DefaultSession implements Session {
 
     @Override
     public List<FunctionInfo> functions() {
-        return BuiltinFunctions.REGISTRY.describe();
+        Catalog catalog = catalog();
+        Stream<FunctionInfo> stored = catalog.objects(RoutineDef.class).stream()
+                .filter(routine -> searchPath().canAccess(routine.name().schema()))
+                .map(routine -> FunctionInfo.of(routine, catalog));
+        return Stream.concat(BuiltinFunctions.REGISTRY.describe().stream(), stored).toList();
+    }
+
+    @Override
+    public List<FunctionInfo> routines(String name) {
+        Catalog catalog = catalog();
+        List<String> parts = Identifiers.split(name, '.');
+        return parts == null || parts.isEmpty()
+                ? List.of()
+                : PgRoutines.visible(parts, searchPath(), catalog).stream()
+                        .map(routine -> FunctionInfo.of(routine, catalog))
+                        .toList();
     }
 
     @Override

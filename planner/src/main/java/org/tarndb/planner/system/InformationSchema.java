@@ -87,6 +87,7 @@ public final class InformationSchema {
                         List.of(schemata(), tables(), columns(), views(), sequences()),
                         List.of(privileges("table_privileges", true), privileges("role_table_grants", false)),
                         DomainViews.all(),
+                        RoutineViews.inInformationSchema(),
                         List.of(userDefinedTypes(), attributes()),
                         ConstraintViews.all(),
                         TriggerViews.standard(),

@@ -64,7 +64,8 @@ final class PgCatalog {
                         fixedViews(),
                         PgRelationViews.all(),
                         PgConstraintViews.all(),
-                        PgTypeViews.all())
+                        RoutineViews.inPgCatalog(),
+ PgTypeViews.all())
                 .flatMap(List::stream)
                 .map(ViewBuilder::build)
                 .forEach(view -> VIEWS.put(view.name(), view));
@@ -143,7 +144,6 @@ final class PgCatalog {
                 .column("amtype text", method -> method.equals(PgRelationViews.HEAP) ? 't' : 'i'));
         views.add(named("pg_collation", "collname", PgTypeViews.DEFAULT_COLLATION, PgTypeViews.C_COLLATION)
                 .constants("collnamespace oid=11, collowner oid=10, collprovider text=d, collisdeterministic bool=t"));
-        views.add(named("pg_language", "lanname", new NamedOid(12, "internal")));
         views.add(named("pg_tablespace", "spcname", new NamedOid(1663, "pg_default"))
                 .constants("spcowner oid=10, spcacl text[], spcoptions text[]"));
         for (String definition : (EMPTY_VIEWS + ";" + UNREADABLE_VIEWS).split(";", -1)) {

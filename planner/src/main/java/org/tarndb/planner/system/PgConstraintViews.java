@@ -1,5 +1,6 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.storage.catalog.RoutineDef;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.ArrayList;
@@ -218,6 +219,9 @@ final class PgConstraintViews {
                                     && target.kind() != ObjectKind.SCHEMA
                             ? new Location(PgObjects.PG_TYPE_OID, domain.value().typeOid(), 0)
                             : objects.locate(target);
+            if (object instanceof RoutineDef routine && target.kind().hasRows() && !routine.body().uses().contains(target)) {
+                to = new Location(PgObjects.PG_TYPE_OID, TypeOids.ofObject(target.id()), 0);
+            }
             boolean impliedByColumn = source.kind() == ObjectKind.VIEW
                     && target.kind().hasRows()
                     && dependencies.stream()

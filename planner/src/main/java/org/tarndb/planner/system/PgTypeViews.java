@@ -24,19 +24,18 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
-/** The views of {@code pg_catalog} that describe types and functions. */
+/** The views of {@code pg_catalog} that describe types. */
 final class PgTypeViews {
     static final NamedOid DEFAULT_COLLATION = new NamedOid(100, "default");
     static final NamedOid C_COLLATION = new NamedOid(950, "C");
 
-    private static final long ANYELEMENT_OID = 2283;
 
     private record Label(long typeOid, int position, String text) {}
 
     private PgTypeViews() {}
 
     static List<ViewBuilder<?>> all() {
-        return List.of(types(), enums(), functions());
+        return List.of(types(), enums());
     }
 
     private static ViewBuilder<?> types() {
@@ -124,42 +123,5 @@ final class PgTypeViews {
         List<String> labels = type.definition().labels();
         return IntStream.range(0, labels.size())
                 .mapToObj(i -> new Label(TypeOids.of(type.type()), i + 1, labels.get(i)));
-    }
-
-    private static ViewBuilder<?> functions() {
-        return view("pg_proc", scan -> PgFunctions.byOid().entrySet().stream())
-                .column("oid oid", Map.Entry::getKey)
-                .column("proname name", f -> f.getValue().name())
-                .constants("pronamespace oid=11, proowner oid=10, prolang oid=12")
-                .column("prokind text", f -> kind(f.getValue().name()))
-                .constants("prosecdef bool=f, proleakproof bool=f")
-                .column("proretset bool", f -> f.getValue().returnsRows())
-                .constants("provolatile text, proparallel text")
-                .column("pronargs int2", f -> f.getValue().parameters().size())
-                .column("prorettype oid", f -> resultOid(f.getValue().results()))
-                .column(
-                        "proargtypes text",
-                        f -> f.getValue().parameters().stream()
-                                .map(parameter -> Long.toString(typeOid(parameter)))
-                                .collect(Collectors.joining(" ")))
-                .constants("proallargtypes oid[], proargmodes text[], proargnames text[], prosrc text, proacl text[]");
-    }
-
-    private static char kind(String function) {
-        if (BuiltinFunctions.REGISTRY.hasKind(function, FunctionDefinition.Kind.WINDOW)) {
-            return 'w';
-        }
-        return BuiltinFunctions.REGISTRY.hasKind(function, FunctionDefinition.Kind.AGGREGATE)
-                        || BuiltinFunctions.REGISTRY.hasKind(function, FunctionDefinition.Kind.ORDERED_SET_AGGREGATE)
-                ? 'a'
-                : 'f';
-    }
-
-    private static long resultOid(List<FunctionInfo.Value> results) {
-        return results.size() == 1 ? typeOid(results.get(0)) : TypeOids.of(SqlType.row(List.of()));
-    }
-
-    private static long typeOid(FunctionInfo.Value value) {
-        return value.type() == null ? ANYELEMENT_OID : TypeOids.of(value.type());
     }
 }

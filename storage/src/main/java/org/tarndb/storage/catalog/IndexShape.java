@@ -18,6 +18,8 @@ import org.tarndb.storage.format.Stored;
  * @param uses the objects and columns that the key expressions and the predicate refer to, as in {@link StoredSql}
  * @param deferral whether a transaction's write set may hold duplicate keys for a time. A version never does.
  * @param primary whether the index is a deferrable primary key. Its table has row IDs, because row keys cannot repeat.
+ * @param routines copies of the stored functions that the expressions call, directly or not. Entries are derived from
+ *     these alone, so recovery and followers need neither a catalog nor a session.
  */
 public record IndexShape(
         @Stored(1) List<IndexColumn> columns,
@@ -27,11 +29,13 @@ public record IndexShape(
         @Stored(value = 5, nullable = true) @Nullable String predicate,
         @Stored(6) List<ObjectAddress> uses,
         @Stored(7) Deferral deferral,
-        @Stored(8) boolean primary) {
+        @Stored(8) boolean primary,
+@Stored(9) List<RoutineDef> routines) {
     public IndexShape {
         columns = List.copyOf(columns);
         included = List.copyOf(included);
         uses = uses.stream().distinct().toList();
+        routines = List.copyOf(routines);
     }
 
     /** Creates a shape that is not deferrable. */
@@ -42,7 +46,7 @@ public record IndexShape(
             List<Integer> included,
             @Nullable String predicate,
             List<ObjectAddress> uses) {
-        this(columns, unique, nullsDistinct, included, predicate, uses, Deferral.NOT_DEFERRABLE, false);
+        this(columns, unique, nullsDistinct, included, predicate, uses, Deferral.NOT_DEFERRABLE, false, List.of());
     }
 
     /** Creates a shape with NULLS DISTINCT, no included columns and no predicate. */
@@ -51,27 +55,31 @@ public record IndexShape(
     }
 
     public IndexShape withUnique(boolean isUnique) {
-        return new IndexShape(columns, isUnique, nullsDistinct, included, predicate, uses, deferral, primary);
+        return new IndexShape(columns, isUnique, nullsDistinct, included, predicate, uses, deferral, primary, routines);
     }
 
     public IndexShape withDeferral(Deferral changed, boolean isPrimary) {
-        return new IndexShape(columns, unique, nullsDistinct, included, predicate, uses, changed, isPrimary);
+        return new IndexShape(columns, unique, nullsDistinct, included, predicate, uses, changed, isPrimary, routines);
     }
 
     public IndexShape withNullsDistinct(boolean distinct) {
-        return new IndexShape(columns, unique, distinct, included, predicate, uses, deferral, primary);
+        return new IndexShape(columns, unique, distinct, included, predicate, uses, deferral, primary, routines);
     }
 
     public IndexShape withIncluded(List<Integer> ordinals) {
-        return new IndexShape(columns, unique, nullsDistinct, ordinals, predicate, uses, deferral, primary);
+        return new IndexShape(columns, unique, nullsDistinct, ordinals, predicate, uses, deferral, primary, routines);
     }
 
     public IndexShape withPredicate(@Nullable String sql) {
-        return new IndexShape(columns, unique, nullsDistinct, included, sql, uses, deferral, primary);
+        return new IndexShape(columns, unique, nullsDistinct, included, sql, uses, deferral, primary, routines);
+    }
+
+    public IndexShape withRoutines(List<RoutineDef> called) {
+        return new IndexShape(columns, unique, nullsDistinct, included, predicate, uses, deferral, primary, called);
     }
 
     public IndexShape withUses(List<ObjectAddress> addresses) {
-        return new IndexShape(columns, unique, nullsDistinct, included, predicate, addresses, deferral, primary);
+        return new IndexShape(columns, unique, nullsDistinct, included, predicate, addresses, deferral, primary, routines);
     }
 
     /** Returns the ordinals of the key parts that are columns, followed by those of the included columns. */
@@ -112,7 +120,7 @@ public record IndexShape(
                 predicate == null ? null : mapper.apply(predicate),
                 uses,
                 deferral,
-                primary);
+                primary, routines);
     }
 
     /** Returns a copy with the column ordinals remapped, as needed after a column is dropped. */
@@ -128,6 +136,6 @@ public record IndexShape(
                 predicate,
                 uses,
                 deferral,
-                primary);
+                primary, routines);
     }
 }

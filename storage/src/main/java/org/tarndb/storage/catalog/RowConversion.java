@@ -239,6 +239,9 @@ public final class RowConversion {
         if (result == null) {
             List<RowExpression> conditions = new ArrayList<>();
             for (CheckDef check : checks) {
+                if (check.condition().callsRoutines()) {
+                    throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, check.sql() + " calls a stored function");
+                }
                 conditions.add(ComputedKey.compiler().compile(target, check.sql(), null, environment));
             }
             result = new Compiled(

@@ -20,6 +20,10 @@ public record StoredSql(@Stored(1) String text, @Stored(2) List<ObjectAddress> u
         this(text, List.of());
     }
 
+    public boolean callsRoutines() {
+        return uses.stream().anyMatch(used -> used.kind().isRoutine());
+    }
+
     /** Returns a copy with other text for the same meaning, as needed after a rename. */
     public StoredSql rewrite(UnaryOperator<String> rewriter) {
         return new StoredSql(rewriter.apply(text), uses);

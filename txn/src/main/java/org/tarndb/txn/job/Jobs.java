@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.storage.catalog.SchemaObject;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -262,7 +263,7 @@ public final class Jobs implements AutoCloseable {
                             .withHint("Retry after that transaction ends.");
                 }
             }
-            registration.expressionTypes().forEach(type -> lockType(owner, type));
+            registration.expressionObjects().forEach(used -> lockUsed(owner, used));
             Job job = awaitRegistered(registration, cancellation);
             launch(job);
             return job;
@@ -282,11 +283,11 @@ public final class Jobs implements AutoCloseable {
         }
     }
 
-    /** Excludes an uncommitted ALTER TYPE, which has rewritten only the expressions that existed when it ran. */
-    private void lockType(LockOwner owner, TypeDef type) {
-        if (!locks.tryAcquire(owner, LockKey.table(type.id()), LockMode.ACCESS_SHARE)) {
+    /** Excludes uncommitted DDL on a type or function, which has seen only the expressions that existed when it ran. */
+    private void lockUsed(LockOwner owner, SchemaObject used) {
+        if (!locks.tryAcquire(owner, LockKey.table(used.id()), LockMode.ACCESS_SHARE)) {
             throw new TarnException(
-                            ErrorCode.OBJECT_IN_USE, type.describe() + " is being altered by another transaction")
+                            ErrorCode.OBJECT_IN_USE, used.describe() + " is being altered by another transaction")
                     .withHint("Retry after that transaction ends.");
         }
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.storage.catalog.SchemaObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,13 +61,14 @@ abstract class Registration {
         return plannedTable;
     }
 
-    /** Returns the enum types whose names and labels the index's expressions may mention. */
-    List<TypeDef> expressionTypes() {
-        return target() instanceof JobTarget.Index built
-                        && built.index().shape().isComputed()
-                ? TypeDef.usedBy(
-                        plannedTable.columns().stream().map(ColumnDef::type).toList())
-                : List.of();
+    /** Returns the functions that the index's expressions call, and the enum types that they may mention. */
+    List<SchemaObject> expressionObjects() {
+        List<SchemaObject> objects = new ArrayList<>();
+        if (target() instanceof JobTarget.Index built && built.index().shape().isComputed()) {
+            objects.addAll(TypeDef.usedBy(plannedTable.columns().stream().map(ColumnDef::type).toList()));
+            objects.addAll(built.index().shape().routines());
+        }
+        return objects;
     }
 
     ObjectName qualify(String name) {
@@ -82,7 +84,7 @@ abstract class Registration {
         }
         if (current.layout().schemaId() != plannedTable.layout().schemaId()
                 || !current.name().equals(plannedTable.name())
-                || !expressionTypes().stream()
+                || !expressionObjects().stream()
                         .allMatch(type -> type.equals(tip.catalog().object(type.id())))) {
             throw schemaChanged();
         }

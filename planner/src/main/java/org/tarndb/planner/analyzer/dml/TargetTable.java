@@ -81,7 +81,7 @@ public final class TargetTable {
                 Expression node = new SqlParser().parseExpression(Objects.requireNonNull(column.defaultSql()));
                 generated.add(valueOf(
                         i,
-                        context.inStoredSql(() -> new ExpressionBinder(
+                        context.inStoredSql(Objects.requireNonNull(column.expression()), () -> new ExpressionBinder(
                                         context, RowScope.of(table, null), "column generation expressions")
                                 .bindItem(node, column))));
             }

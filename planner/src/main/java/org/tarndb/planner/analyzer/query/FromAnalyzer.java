@@ -169,7 +169,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
         Query definition = (Query) new SqlParser().parse(view.sql());
         AnalyzedQuery query = environment
                 .context()
-                .inStoredSql(
+                .inStoredSql(view.query(),
                         () -> new QueryAnalyzer(Environment.root(environment.compilation())).analyzeTyped(definition));
         if (view.isSecurityBarrier()) {
             query = AnalyzedQuery.of(

@@ -103,7 +103,9 @@ final class ConstraintSpecs {
     CheckDef check(TableConstraint.Check node, DdlContext ddl) {
         BindContext context = ddl.newBindContext();
         new ExpressionBinder(context, RowScope.of(table, null), "check constraint").bindCondition(node.condition());
-        CheckCondition.compile(node.condition(), table);
+        if (context.coercer().routines().isEmpty()) {
+            CheckCondition.compile(node.condition(), table);
+        }
         List<String> columns = RowExpressionService.columnNames(node.condition());
         return new CheckDef(
                 name(node.name(), columns.size() == 1 ? columns : List.of(), "check"),

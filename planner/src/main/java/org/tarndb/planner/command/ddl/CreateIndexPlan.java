@@ -98,6 +98,7 @@ public final class CreateIndexPlan extends DdlCommand {
         ObjectName name = indexName(table, ddl.catalog());
         IndexSpec spec = spec(table, name, ddl.session());
         if (ddl.reserve(name, node.ifNotExists())) {
+            spec.shape().routines().forEach(routine -> ddl.lockUsed(routine, name));
             ddl.schema().indexes().createIndex(table, spec);
         }
     }

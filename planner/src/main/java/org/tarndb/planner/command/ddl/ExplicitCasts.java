@@ -120,6 +120,10 @@ final class ExplicitCasts implements SqlRewriter {
         if (type == null || !done.add(expression)) {
             return expression;
         }
+        return cast(expression, type);
+    }
+
+    static Cast cast(Expression expression, SqlType type) {
         Cast template = (Cast) new SqlParser().parseExpression("CAST(NULL AS " + DdlGenerator.type(type) + ")");
         return new Cast(expression, template.type(), expression.position());
     }

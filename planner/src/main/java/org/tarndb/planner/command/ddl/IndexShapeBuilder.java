@@ -1,5 +1,11 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.function.Consumer;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.RoutineDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -40,6 +46,7 @@ final class IndexShapeBuilder {
     private final TableDef table;
     private final EvaluationContext statement;
     private final List<ObjectAddress> uses = new ArrayList<>();
+    private final List<RoutineDef> routines = new ArrayList<>();
 
     IndexShapeBuilder(TableDef table, EvaluationContext statement) {
         this.table = table;
@@ -61,7 +68,8 @@ final class IndexShapeBuilder {
                 .withNullsDistinct(node.nullsDistinct())
                 .withIncluded(included(node))
                 .withPredicate(node.where() == null ? null : predicate(node.where()))
-                .withUses(uses);
+                .withUses(uses)
+                .withRoutines(routines);
     }
 
     private List<IndexColumn> columns(CreateIndex node) {
@@ -90,20 +98,54 @@ final class IndexShapeBuilder {
         if (key.expression() instanceof ColumnReference reference) {
             return new IndexColumn(ordinal(reference), key.descending(), nullsFirst);
         }
-        RowExpressionBinder binder = binder("index expression", key.expression());
-        KeyPart.requireIndexable(binder.bind().expr().type());
-        return new IndexColumn(compile(key.expression(), binder), key.descending(), nullsFirst);
+        String sql = store(
+                "index expression",
+                key.expression(),
+                binder -> KeyPart.requireIndexable(binder.bind().expr().type()));
+        return new IndexColumn(sql, key.descending(), nullsFirst);
     }
 
-    /** Binds with the whole catalog first, which distinguishes a missing type from one that an index cannot name. */
-    private RowExpressionBinder binder(String description, Expression node) {
-        BindContext context = BindContext.of(
-                statement.session().services().catalog().catalog(),
-                statement.session().searchPath());
-        new ExpressionBinder(context, RowScope.of(table, null), description).bindOperand(node);
-        RowExpressionBinder binder = new RowExpressionBinder(table, description, node);
-        binder.coercer().fixLiterals(statement);
-        return binder;
+    /** Checks an expression, compiles it into the shared cache, and returns its normalized text. */
+    private String store(String description, Expression node, Consumer<RowExpressionBinder> check) {
+        // Binding with the whole catalog first distinguishes a missing type from one that an index cannot name.
+        Catalog catalog = statement.session().services().catalog().catalog();
+        BindContext whole = BindContext.of(catalog, statement.session().searchPath());
+        whole.coercer().fixLiterals(statement);
+        new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node);
+        StoredSql sql;
+        if (whole.coercer().routines().isEmpty()) {
+            RowExpressionBinder binder = new RowExpressionBinder(table, description, node);
+            binder.coercer().fixLiterals(statement);
+            check.accept(binder);
+            sql = ObjectReferences.inRowExpression(node, table, NameResolver.ofTypes(table.columns()), binder.coercer());
+        } else {
+            sql = ObjectReferences.inRowExpression(node, table, whole.names(), whole.coercer());
+            whole.coercer().routines().forEach(routine -> add(routine, sql.text(), node));
+            check.accept(new RowExpressionBinder(table, description, new SqlParser().parseExpression(sql.text()), routines));
+        }
+        new RowExpressionService().compile(table, sql.text(), List.copyOf(routines));
+        uses.addAll(sql.uses());
+        return sql.text();
+    }
+
+    /** Adds a function to the index. Its copy cannot follow changes to a type, so it must not use any. */
+    private void add(RoutineDef routine, String sql, Node node) {
+        if (routine.parametersAndResult().anyMatch(parameter -> !parameter.value().typeAddresses().isEmpty())) {
+            throw StatementErrors.unsupported("a function of user-defined types in an index", node);
+        }
+        if (routine.name().isTemporary() && !table.name().isTemporary()) {
+            throw StatementErrors.unsupported("a temporary function in the index of a permanent table", node);
+        }
+        // The optimizer identifies the expressions of a table by their text.
+        if (table.indexes().stream()
+                .map(IndexDef::shape)
+                .anyMatch(other -> other.expressions().contains(sql) && !other.uses().contains(ObjectAddress.of(routine)))) {
+            throw StatementErrors.unsupported("indexing one expression with different overloads", node);
+        }
+        if (!routines.contains(routine)) {
+            routines.add(routine);
+            uses.add(ObjectAddress.of(routine));
+        }
     }
 
     private int ordinal(ColumnReference reference) {
@@ -139,17 +181,6 @@ final class IndexShapeBuilder {
     }
 
     private String predicate(Expression node) {
-        RowExpressionBinder binder = binder("index predicate", node);
-        binder.bindCondition();
-        return compile(node, binder);
-    }
-
-    /** Compiles an expression into the shared cache and returns its normalized text. */
-    private String compile(Expression node, RowExpressionBinder binder) {
-        StoredSql sql =
-                ObjectReferences.inRowExpression(node, table, NameResolver.ofTypes(table.columns()), binder.coercer());
-        new RowExpressionService().compile(table, sql.text());
-        uses.addAll(sql.uses());
-        return sql.text();
+        return store("index predicate", node, RowExpressionBinder::bindCondition);
     }
 }

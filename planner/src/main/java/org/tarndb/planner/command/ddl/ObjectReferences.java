@@ -1,5 +1,8 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import org.tarndb.storage.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -42,6 +45,7 @@ class ObjectReferences implements SqlRewriter {
 
     private final NameResolver names;
     private final @Nullable Coercer coercer;
+    private final Set<Expression> withCast = Collections.newSetFromMap(new IdentityHashMap<>());
     final List<ObjectAddress> uses = new ArrayList<>();
 
     /** Creates a rewriter. {@code coercer} has bound the SQL and knows its literals, or is null to keep them. */
@@ -144,6 +148,11 @@ class ObjectReferences implements SqlRewriter {
 
     @Override
     public Expression expression(Expression expression) {
+        // With its casts written out, a call in a dump keeps its meaning even if more overloads exist by then.
+        SqlType converted = coercer == null ? null : coercer.argumentType(expression);
+        if (converted != null && withCast.add(expression)) {
+            expression = ExplicitCasts.cast(expression, converted);
+        }
         if (expression instanceof Cast cast
                 && !cast.type().array()
                 && cast.type().builtinName().matches("regclass|regtype|regnamespace")

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.stream.IntStream;
+import org.tarndb.parser.ast.QualifiedName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -39,6 +41,26 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
                 table.asOf(),
                 needsAlias ? new TableAlias(name, columns, table.position()) : null,
                 table.position());
+    }
+
+    /** The target of a statement in a routine has no column aliases, so only some changes keep its meaning. */
+    @Override
+    public QualifiedName target(QualifiedName name) {
+        if (!name.texts().equals(ObjectReferences.qualified(before.name()).texts())) {
+            return name;
+        }
+        boolean changesNames = IntStream.range(0, after.columns().size()).anyMatch(i -> {
+            String column = after.columns().get(i).name();
+            int old = before.ordinalOfNumber(after.columnNumber(i));
+            return old < 0 ? isMentioned(column) : !before.columns().get(old).name().equals(column);
+        });
+        if (changesNames || !before.name().name().equals(after.name().name())) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot change the names of " + before.describe() + " because a routine modifies it in BEGIN ATOMIC")
+                    .withHint("Drop the routine first, and create it again afterward.");
+        }
+        return ObjectReferences.qualified(after.name());
     }
 
     private List<Identifier> columnAliases(List<Identifier> oldAliases) {

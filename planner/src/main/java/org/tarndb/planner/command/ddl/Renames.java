@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.storage.catalog.RoutineDef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -66,11 +68,18 @@ record Renames(DdlContext ddl) {
         updateViews(relation);
     }
 
-    /** Rewrites the views on a relation so that they keep their meaning after its name or columns have changed. */
+    /** Rewrites the views and unquoted routine bodies on a relation so that they keep their meaning after its name or columns have changed. */
     void updateViews(SchemaObject before) {
         for (ViewDef view : viewsUsing(ObjectAddress.of(before))) {
             ddl.schema().lock(view);
             new ViewHandler().rewrite(ddl, view, new RelationChange(before, ddl.current(before), view.sql()));
+        }
+        for (SchemaObject user : ddl.catalog().usersOf(ObjectAddress.of(before))) {
+            if (user instanceof RoutineDef routine && routine.body().uses().contains(ObjectAddress.of(before))) {
+                ddl.schema().lock(routine);
+                new RoutineHandler(ObjectType.ROUTINE)
+                        .rewrite(ddl, routine, new RelationChange(before, ddl.current(before), routine.body().text()));
+            }
         }
     }
 

@@ -1,5 +1,11 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.Collections;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.error.TarnException;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -78,7 +84,59 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
 
     /** Replaces a locked routine. */
     static void replace(DdlContext ddl, RoutineDef old, RoutineDef routine) {
+        // A migration may repeat a definition, or change attributes that do not affect the result.
+        Attributes before = old.attributes();
+        Attributes after = routine.attributes();
+        if (!old.withAttributes(after).equals(routine)
+                || before.volatility() != after.volatility()
+                || before.strict() != after.strict()
+                || before.securityDefiner() != after.securityDefiner()
+                || !before.settings().equals(after.settings())) {
+            requireNoIndex(ddl, old, "change");
+        }
         ddl.schema().replaceObject(routine);
+    }
+
+    private static void requireNoIndex(DdlContext ddl, RoutineDef routine, String action) {
+        for (Dependency edge : ddl.catalog().dependentsOf(ObjectAddress.of(routine))) {
+            if (edge.dependent().kind() == ObjectKind.INDEX) {
+                throw new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED,
+                                "cannot " + action + " " + routine.describe() + " because "
+                                        + edge.dependent().describe(ddl.catalog()) + " uses it")
+                        .withHint("Drop the index first, and create it again afterward.");
+            }
+        }
+    }
+
+    @Override
+    void rename(DdlContext ddl, RoutineDef routine, ObjectName name) {
+        if (name.equals(routine.name())) {
+            throw new TarnException(ErrorCode.DUPLICATE_FUNCTION, routine.describe() + " already exists");
+        }
+        requireNoIndex(ddl, routine, "rename");
+        // Calls are rewritten by name. That is also right for a renamed schema, to which all overloads move.
+        if (ddl.names().catalog().schemas().contains(name.schema())) {
+            List<SchemaObject> users = ddl.catalog().usersOf(ObjectAddress.of(routine));
+            for (RoutineDef other : ddl.catalog().routines(routine.name())) {
+                if (other.id() != routine.id() && !Collections.disjoint(users, ddl.catalog().usersOf(ObjectAddress.of(other)))) {
+                    throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot rename " + routine.describe() + " because an object uses both it and " + other.describe());
+                }
+            }
+        }
+        rewrite(ddl, routine, new SqlRewriter() {
+            @Override
+            public QualifiedName column(QualifiedName column) {
+                List<String> parts = column.texts();
+                boolean isArgument = parts.size() == 2
+                        && parts.get(0).equals(routine.name().name())
+                        && routine.inputs().stream().anyMatch(input -> input.name().equals(parts.get(1)));
+                return isArgument ? Identifiers.qualified(List.of(name.name(), parts.get(1))) : column;
+            }
+        });
+        super.rename(ddl, ddl.current(routine), name);
     }
 
     /** Applies the clauses other than AS and LANGUAGE. */

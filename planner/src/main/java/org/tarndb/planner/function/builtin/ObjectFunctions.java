@@ -1,5 +1,9 @@
 package org.tarndb.planner.function.builtin;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tarndb.planner.catalog.PgRoutines;
+import org.tarndb.storage.catalog.RoutineDef;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -119,8 +123,8 @@ final class ObjectFunctions implements FunctionLibrary {
         lookup(
                 d,
                 "pg_function_is_visible(oid) -> boolean",
-                "True for every function.",
-                a -> function(a).map(function -> true));
+                "Whether the search path finds a function.",
+                a -> routine(a).map(names(a)::isVisible).or(() -> function(a).map(function -> true)));
         d.scalar(
                         "pg_my_temp_schema() -> oid",
                         "The session's temporary schema, or 0.",
@@ -182,12 +186,42 @@ final class ObjectFunctions implements FunctionLibrary {
                 d,
                 "pg_get_function_result(oid) -> text",
                 "Result type of a function.",
-                a -> function(a).map(PgFunctions::printResult));
+                a -> routine(a)
+                        .map(routine -> PgRoutines.result(routine, names(a)::printType))
+                        .or(() -> function(a).map(PgFunctions::printResult)));
         lookup(
                 d,
-                "pg_get_function_arguments pg_get_function_identity_arguments(oid) -> text",
+                "pg_get_function_arguments(oid) -> text",
                 "Parameters of a function.",
-                a -> function(a).map(function -> PgFunctions.print(function.parameters())));
+                a -> arguments(a, true));
+        lookup(d, "pg_get_function_identity_arguments(oid) -> text", "The same without defaults.", a -> arguments(a, false));
+        lookup(
+                d,
+                "pg_get_function_arg_default(oid, position integer) -> text",
+                "Default of a parameter.",
+                a -> routine(a)
+                        .filter(routine -> a.integer(1) >= 1 && a.integer(1) <= routine.parameters().size())
+                        .map(routine -> PgExpressions.defaultOf(routine.parameters().get((int) a.integer(1) - 1).value())));
+        lookup(
+                d,
+                "pg_get_functiondef(oid) -> text",
+                "Statement that creates a stored function or procedure.",
+                a -> routine(a).map(routine -> PgRoutines.definition(routine, true, names(a)::printType)));
+        lookup(d, "pg_get_function_sqlbody(oid) -> text", "Unquoted body of a routine.", a -> routine(a).map(PgRoutines::sqlBody));
+        d.scalar(
+                        "oidvectortypes(text) -> text",
+                        "Names of the types in `proargtypes`.",
+                        a -> Stream.of(a.text(0).split(" ", -1))
+                                .filter(oid -> !oid.isEmpty())
+                                .map(oid -> new OidCasts(OidAlias.REGTYPE, names(a)).require(oid).name())
+                                .collect(Collectors.joining(", ")))
+                .stable();
+    }
+
+    private static Optional<String> arguments(Arguments a, boolean withDefaults) {
+        return routine(a)
+                .map(routine -> PgRoutines.arguments(routine, withDefaults, names(a)::printType))
+                .or(() -> function(a).map(function -> PgFunctions.print(function.parameters())));
     }
 
     private static void updatability(Declarations d) {
@@ -226,7 +260,7 @@ final class ObjectFunctions implements FunctionLibrary {
                 d,
                 "obj_description shobj_description(oid [, catalog text]) -> text",
                 "Comment on an object.",
-                a -> a.count() > 1 && a.text(1).equals("pg_proc")
+                a -> a.count() > 1 && a.text(1).equals("pg_proc") && routine(a).isEmpty()
                         ? function(a).map(FunctionInfo::description)
                         : comment(a, 0));
         lookup(
@@ -267,7 +301,7 @@ final class ObjectFunctions implements FunctionLibrary {
     private static void absentFeatures(Declarations d) {
         lookup(
                 d,
-                "pg_get_ruledef(oid [, pretty boolean]) -> text; pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_function_sqlbody(oid) -> text",
+                "pg_get_ruledef(oid [, pretty boolean]) -> text; pg_get_statisticsobjdef_columns pg_get_partkeydef(oid) -> text",
                 "Always null.",
                 a -> Optional.empty());
         d.scalar("pg_tablespace_location(oid) -> text", "An empty string.", a -> "");
@@ -286,7 +320,7 @@ final class ObjectFunctions implements FunctionLibrary {
         return session.describe(session.catalog());
     }
 
-    private static PgNames names(Arguments a) {
+    static PgNames names(Arguments a) {
         return new PgNames(objects(a), a.context().session().searchPath());
     }
 
@@ -297,6 +331,10 @@ final class ObjectFunctions implements FunctionLibrary {
 
     private static Optional<PgType> type(Arguments a) {
         return Optional.ofNullable(objects(a).type(a.integer(0)));
+    }
+
+    private static Optional<RoutineDef> routine(Arguments a) {
+        return Optional.ofNullable(objects(a).routine(a.integer(0)));
     }
 
     private static Optional<FunctionInfo> function(Arguments a) {

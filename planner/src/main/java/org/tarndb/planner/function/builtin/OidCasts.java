@@ -1,5 +1,12 @@
 package org.tarndb.planner.function.builtin;
 
+import java.util.ArrayList;
+import java.util.List;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.type.TypeOids;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import java.util.Optional;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.catalog.PgNames;
@@ -14,6 +21,8 @@ import org.tarndb.storage.type.OidAlias;
 
 /** The conversions of names and OIDs to the OID alias types. */
 record OidCasts(OidAlias alias, PgNames names) {
+
+    private static final Pattern SIGNATURE = Pattern.compile("(?s)((?:[^(\"]++|\"[^\"]*+\")++)\\((.*)\\)");
     /** Converts a name or an OID, and fails for an unknown name. */
     NamedOid require(Object value) {
         return find(value).orElseThrow(() -> switch (alias) {
@@ -21,7 +30,10 @@ record OidCasts(OidAlias alias, PgNames names) {
             case REGTYPE -> undefined(ErrorCode.UNDEFINED_OBJECT, "type", value);
             case REGNAMESPACE -> undefined(ErrorCode.UNDEFINED_SCHEMA, "schema", value);
             case REGROLE -> undefined(ErrorCode.UNDEFINED_OBJECT, "role", value);
-            case REGPROC, REGPROCEDURE -> undefined(ErrorCode.UNDEFINED_FUNCTION, "function", value);
+            case REGPROC, REGPROCEDURE ->
+                alias == OidAlias.REGPROC && names.findRoutines((String) value).size() > 1
+                        ? new TarnException(ErrorCode.AMBIGUOUS_FUNCTION, "more than one function named \"" + value + "\"")
+                        : undefined(ErrorCode.UNDEFINED_FUNCTION, "function", value);
         });
     }
 
@@ -45,9 +57,44 @@ record OidCasts(OidAlias alias, PgNames names) {
             case REGROLE ->
                 Optional.ofNullable(names.objects().catalog().access().user(simpleName(text)))
                         .map(user -> PgObjects.userOid(user.id()));
-            case REGPROC -> PgFunctions.find(simpleName(text.replaceFirst("^pg_catalog\\.", "")));
-            case REGPROCEDURE -> throw unsupportedSignature();
+            case REGPROC -> {
+                List<RoutineDef> routines = names.findRoutines(text);
+                yield routines.size() == 1
+                        ? Optional.of(TypeOids.ofObject(routines.get(0).id()))
+                        : routines.isEmpty() ? builtIn(text) : Optional.empty();
+            }
+            case REGPROCEDURE -> routineOf(text);
         };
+    }
+
+    private static Optional<Long> builtIn(String name) {
+        List<String> parts = PgNames.split(name, 3);
+        return parts.size() == 1 || parts.get(parts.size() - 2).equals(Catalog.PG_CATALOG)
+                ? PgFunctions.find(parts.get(parts.size() - 1))
+                : Optional.empty();
+    }
+
+    static boolean isBuiltInSignature(String text, PgNames names) {
+        Matcher signature = SIGNATURE.matcher(text.strip());
+        return signature.matches() && names.findRoutines(signature.group(1)).isEmpty() && builtIn(signature.group(1)).isPresent();
+    }
+
+    private Optional<Long> routineOf(String text) {
+        Matcher signature = SIGNATURE.matcher(text.strip());
+        if (!signature.matches()) {
+            throw new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "expected a name and a list of types: \"" + text + "\"");
+        }
+        List<Long> types = new ArrayList<>();
+        for (String type : signature.group(2).isBlank() ? new String[0] : signature.group(2).split(",(?![^(]*\\))", -1)) {
+            types.add(new OidCasts(OidAlias.REGTYPE, names).require(type.strip()).oid());
+        }
+        if (isBuiltInSignature(text, names)) {
+            throw unsupportedSignature();
+        }
+        return names.findRoutines(signature.group(1)).stream()
+                .filter(routine -> routine.inputOids().equals(types))
+                .map(routine -> TypeOids.ofObject(routine.id()))
+                .findFirst();
     }
 
     private static String simpleName(String text) {
@@ -56,6 +103,14 @@ record OidCasts(OidAlias alias, PgNames names) {
 
     private Optional<String> nameOf(long oid) {
         PgObjects objects = names.objects();
+        RoutineDef routine = objects.routine(oid);
+        if (routine != null && alias == OidAlias.REGPROC) {
+            String name = Identifiers.quote(routine.name().name());
+            return Optional.of(names.findRoutines(name).equals(List.of(routine)) ? name : PgNames.qualified(routine.name()));
+        }
+        if (routine != null && alias == OidAlias.REGPROCEDURE) {
+            return Optional.of(names.printSignature(routine));
+        }
         return switch (alias) {
             case REGCLASS ->
                 Optional.ofNullable(objects.relation(oid)).map(PgRelation::name).map(names::printRelation);

@@ -1,5 +1,8 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.type.OidAlias;
 import static org.tarndb.planner.function.builtin.ObjectFunctions.lookup;
 import static org.tarndb.planner.function.builtin.ObjectFunctions.objects;
 
@@ -50,10 +53,12 @@ final class PrivilegeFunctions implements FunctionLibrary {
                 a -> Optional.of(object(a))
                         .filter(Set.<Object>of(Catalog.SQL_NAME, PgObjects.DATABASE_OID)::contains)
                         .map(database -> has(a, ObjectKind.DATABASE, ObjectAddress.DATABASE)));
-        d.scalar(
-                signatures("has_type_privilege has_function_privilege", "text, oid"),
-                "True: every user may use types and functions.",
-                a -> true);
+        lookup(
+                d,
+                signatures("has_function_privilege", "text, oid"),
+                "The same for a function. Every user may call the built-in ones.",
+                PrivilegeFunctions::onRoutine);
+        d.scalar(signatures("has_type_privilege", "text, oid"), "True: every user may use types.", a -> true);
         d.scalar(
                         signatures("pg_has_role", "text, oid"),
                         "Whether a user is the role itself or an administrator.",
@@ -101,6 +106,20 @@ final class PrivilegeFunctions implements FunctionLibrary {
             throw OidCasts.undefined(ErrorCode.UNDEFINED_SCHEMA, "schema", name);
         }
         return Optional.of(name);
+    }
+
+    private static Optional<Boolean> onRoutine(Arguments a) {
+        PgNames names = ObjectFunctions.names(a);
+        if (object(a) instanceof String text && OidCasts.isBuiltInSignature(text, names)) {
+            return Optional.of(true);
+        }
+        long oid = object(a) instanceof Long number
+                ? number
+                : new OidCasts(OidAlias.REGPROCEDURE, names).require(object(a)).oid();
+        RoutineDef routine = objects(a).routine(oid);
+        return routine == null
+                ? PgFunctions.nameOf(oid).map(name -> true)
+                : Optional.of(has(a, routine.kind(), ObjectAddress.of(routine)));
     }
 
     private static Optional<Boolean> onRelation(Arguments a, ObjectKind kind) {

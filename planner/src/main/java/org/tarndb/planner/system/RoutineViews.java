@@ -1,0 +1,293 @@
+package org.tarndb.planner.system;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.FunctionInfo;
+import org.tarndb.planner.api.TableInfo;
+import org.tarndb.planner.catalog.PgExpressions;
+import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgRoutines;
+import org.tarndb.planner.catalog.PgType;
+import org.tarndb.planner.function.FunctionDefinition;
+import org.tarndb.planner.function.RoutineMatch;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
+import org.tarndb.planner.function.builtin.PgFunctions;
+import org.tarndb.storage.catalog.Acl;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.type.TypeOids;
+import static org.tarndb.planner.system.ViewBuilder.view;
+
+import java.util.function.Function;
+import org.tarndb.planner.system.ViewBuilder.Key;
+import org.tarndb.planner.system.ViewBuilder.Property;
+import org.tarndb.storage.catalog.RoutineDef.Mode;
+import org.tarndb.storage.catalog.RoutineDef.Parameter;
+
+/** The system views that describe functions and procedures. */
+final class RoutineViews {
+
+    private static final Map<String, Long> LANGUAGES =
+            new TreeMap<>(Map.of("internal", 12L, RoutineDef.SQL, 14L, "plpgsql", 12000L));
+
+    /** A row of {@code pg_proc}: a built-in or a stored function. */
+    private record Proc(long oid, @Nullable FunctionInfo builtIn, @Nullable RoutineDef stored) {}
+
+    private record Argument(RoutineDef routine, int position) {
+        Parameter parameter() {
+            return routine.parameters().get(position);
+        }
+    }
+
+    private record Grant(RoutineDef routine, Acl.Entry entry) {}
+
+    private RoutineViews() {}
+
+    static List<ViewBuilder<?>> inPgCatalog() {
+        return List.of(
+                procs(),
+                view("pg_language", scan -> LANGUAGES.keySet().stream())
+                        .column("oid oid", (String name) -> LANGUAGES.get(name))
+                        .column("lanname name", name -> name)
+                        .constants("lanowner oid=10")
+                        .column("lanispl bool", name -> name.equals("plpgsql"))
+                        .column("lanpltrusted bool", name -> !name.equals("internal"))
+                        .constants("lanacl text[]"));
+    }
+
+    static List<ViewBuilder<?>> inInformationSchema() {
+        return List.of(routines(), parameters(), privileges());
+    }
+
+    private static Property<Proc> either(Property<RoutineDef> stored, Property<FunctionInfo> builtIn) {
+        return proc -> proc.stored != null ? stored.of(proc.stored) : builtIn.of(Objects.requireNonNull(proc.builtIn));
+    }
+
+    private static Property<Proc> stored(Property<RoutineDef> property, @Nullable Object otherwise) {
+        return either(property, function -> otherwise);
+    }
+
+    private static ViewBuilder<?> procs() {
+        return view(
+                        "pg_proc",
+                        scan -> Stream.concat(
+                                PgFunctions.byOid().entrySet().stream()
+                                        .map(entry -> new Proc(entry.getKey(), entry.getValue(), null)),
+                                scan.selected(RoutineDef.class).map(routine -> new Proc(oid(routine), null, routine))))
+                .column("oid oid", Proc::oid)
+                .column("proname name", either(routine -> routine.name().name(), FunctionInfo::name))
+                .column(
+                        "pronamespace oid",
+                        (p, scan) -> p.stored == null ? Long.valueOf(PgObjects.PG_CATALOG_OID) : scan.schemaOid(p.stored.name()))
+                .column("proowner oid", (p, scan) -> scan.ownerOid(p.stored))
+                .column("prolang oid", stored(routine -> LANGUAGES.get(routine.language()), LANGUAGES.get("internal")))
+                .column("procost float4", stored(routine -> Double.valueOf(routine.attributes().cost()), 1.0))
+                .column("prorows float4", stored(routine -> Double.valueOf(routine.attributes().rows()), null))
+                .column("provariadic oid", stored(RoutineViews::variadicOid, 0))
+                .column("prokind text", either(routine -> routine.procedure() ? 'p' : 'f', f -> kind(f.name())))
+                .column("prosecdef bool", stored(routine -> routine.attributes().securityDefiner(), false))
+                .column("proleakproof bool", stored(routine -> routine.attributes().leakproof(), false))
+                .column("proisstrict bool", stored(routine -> routine.attributes().strict(), null))
+                .column("proretset bool", either(RoutineDef::returnsSet, FunctionInfo::returnsRows))
+                .column("provolatile text", stored(r -> Character.toLowerCase(r.volatility().name().charAt(0)), null))
+                .column("proparallel text", stored(routine -> routine.attributes().parallel().charAt(0), null))
+                .column("pronargs int2", either(routine -> routine.inputs().size(), f -> f.parameters().size()))
+                .column("pronargdefaults int2", stored(routine -> defaults(routine).size(), 0))
+                .column("prorettype oid", either(routine -> routine.result().typeOid(), RoutineViews::resultOid))
+                .column(
+                        "proargtypes text",
+                        either(
+                                routine -> vector(routine.inputOids().stream()),
+                                f -> vector(f.parameters().stream().map(RoutineViews::typeOid))))
+                .column("proallargtypes oid[]", ofParameters(p -> p.mode() != Mode.IN, Parameter::typeOid))
+                .column(
+                        "proargmodes text[]",
+                        ofParameters(
+                                p -> p.mode() != Mode.IN,
+                                p -> p.mode() == Mode.INOUT ? "b" : p.mode().name().substring(0, 1).toLowerCase(Locale.ROOT)))
+                .column("proargnames text[]", ofParameters(p -> !p.name().isEmpty(), Parameter::name))
+                .column("proargdefaults text", stored(r -> defaults(r).isEmpty() ? null : String.join(", ", defaults(r)), null))
+                .column("prosrc text", stored(RoutineViews::source, null))
+                .constants("probin text")
+                .column("prosqlbody text", stored(PgRoutines::sqlBody, null))
+                .column("proconfig text[]", stored(RoutineViews::settings, null))
+                .column("proacl text[]", (p, scan) -> p.stored == null ? null : scan.objects().aclItems(ObjectAddress.of(p.stored)))
+                .key(Key.OID, "oid")
+                .key(Key.NAME, "proname");
+    }
+
+    /** Returns an array with an element for each parameter, which is NULL unless some parameter needs it. */
+    private static Property<Proc> ofParameters(Predicate<Parameter> needs, Function<Parameter, Object> element) {
+        return stored(
+                routine -> routine.parameters().stream().anyMatch(needs)
+                        ? routine.parameters().stream().map(element).toList()
+                        : null,
+                null);
+    }
+
+    private static long oid(RoutineDef routine) {
+        return TypeOids.ofObject(routine.id());
+    }
+
+    private static String vector(Stream<Long> oids) {
+        return oids.map(Object::toString).collect(Collectors.joining(" "));
+    }
+
+    private static String source(RoutineDef routine) {
+        return routine.form() == RoutineDef.Form.STRING ? routine.body().text() : "";
+    }
+
+    private static List<String> defaults(RoutineDef routine) {
+        return routine.parameters().stream()
+                .flatMap(parameter -> Stream.ofNullable(PgExpressions.defaultOf(parameter.value())))
+                .toList();
+    }
+
+    private static @Nullable List<String> settings(RoutineDef routine) {
+        List<String> items = new ArrayList<>();
+        routine.attributes().settings().forEach((name, value) -> items.add(name + "=" + value));
+        return items.isEmpty() ? null : items;
+    }
+
+    private static long variadicOid(RoutineDef routine) {
+        for (Parameter parameter : routine.parameters()) {
+            PseudoType pseudo = parameter.pseudo();
+            if (parameter.mode() == Mode.VARIADIC) {
+                return pseudo == null
+                        ? RoutineMatch.elementOf(parameter.value()).typeOid()
+                        : (pseudo.isCompatible() ? PseudoType.ANYCOMPATIBLE : PseudoType.ANYELEMENT).oid();
+            }
+        }
+        return 0;
+    }
+
+    private static char kind(String function) {
+        if (BuiltinFunctions.REGISTRY.hasKind(function, FunctionDefinition.Kind.WINDOW)) {
+            return 'w';
+        }
+        return BuiltinFunctions.REGISTRY.hasKind(function, FunctionDefinition.Kind.AGGREGATE)
+                        || BuiltinFunctions.REGISTRY.hasKind(function, FunctionDefinition.Kind.ORDERED_SET_AGGREGATE)
+                ? 'a'
+                : 'f';
+    }
+
+    private static long resultOid(FunctionInfo function) {
+        return function.results().size() == 1 ? typeOid(function.results().get(0)) : PseudoType.RECORD.oid();
+    }
+
+    private static long typeOid(FunctionInfo.Value value) {
+        return value.type() == null ? PseudoType.ANYELEMENT.oid() : TypeOids.of(value.type());
+    }
+
+    private static ObjectName specificName(RoutineDef routine) {
+        return new ObjectName(routine.name().schema(), routine.name().name() + "_" + oid(routine));
+    }
+
+    private static ViewBuilder<?> routines() {
+        ViewBuilder<RoutineDef> view = view("routines", scan -> scan.visible(RoutineDef.class))
+                .name("specific", RoutineViews::specificName)
+                .name("routine", RoutineDef::name)
+                .text("routine_type", routine -> routine.kind().name());
+        return addType(view, "type_udt", routine -> routine.procedure() ? null : routine.result())
+                .text("routine_body", routine -> routine.language().equals(RoutineDef.SQL) ? "SQL" : "EXTERNAL")
+                .column("routine_definition varchar", (routine, scan) -> owns(routine, scan) ? source(routine) : null)
+                .constants("external_name varchar")
+                .text("external_language", routine -> routine.language().toUpperCase(Locale.ROOT))
+                .constants("parameter_style varchar=GENERAL")
+                .yesNo("is_deterministic", routine -> routine.volatility() == RoutineDef.Volatility.IMMUTABLE)
+                .constants("sql_data_access varchar=MODIFIES")
+                .text("is_null_call", routine -> routine.procedure() ? null : routine.attributes().strict() ? "YES" : "NO")
+                .text("security_type", routine -> routine.attributes().securityDefiner() ? "DEFINER" : "INVOKER")
+                .key(Key.NAME, "routine_name");
+    }
+
+    private static boolean owns(RoutineDef routine, ViewBuilder.Scan scan) {
+        return scan.services().authorizer().owns(ObjectAddress.of(routine));
+    }
+
+    private static <T> ViewBuilder<T> addType(ViewBuilder<T> view, String prefix, Function<T, @Nullable Parameter> parameter) {
+        return view.text("data_type", ViewBuilder.optional(parameter, RoutineViews::dataType))
+                .constants("character_maximum_length int4, numeric_precision int4, numeric_scale int4")
+                .text(prefix + "_catalog", ViewBuilder.optional(parameter, found -> Catalog.SQL_NAME))
+                .column(prefix + "_schema name", (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::schema))
+                .column(prefix + "_name name", (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::name));
+    }
+
+    private static String dataType(Parameter parameter) {
+        ColumnDef value = parameter.value();
+        if (parameter.pseudo() != null) {
+            return parameter.typeName();
+        }
+        return value.scalarDomain() != null || value.type().compositeDef() != null
+                ? "USER-DEFINED"
+                : value.type().kind().sqlName();
+    }
+
+    private static @Nullable String typeName(@Nullable Parameter parameter, ViewBuilder.Scan scan, Function<ObjectName, String> part) {
+        PgType type = parameter == null ? null : scan.objects().type(parameter.typeOid());
+        return type == null ? null : part.apply(type.name());
+    }
+
+    private static ViewBuilder<?> parameters() {
+        ViewBuilder<Argument> view = view(
+                        "parameters",
+                        scan -> scan.visible(RoutineDef.class)
+                                .flatMap(routine -> IntStream.range(0, routine.parameters().size())
+                                        .mapToObj(position -> new Argument(routine, position))))
+                .name("specific", argument -> specificName(argument.routine))
+                .column("ordinal_position int4", argument -> argument.position + 1)
+                .text("parameter_mode", argument -> {
+                    Mode mode = argument.parameter().mode();
+                    return (mode.isInput() ? "IN" : "") + (mode.isOutput() ? "OUT" : "");
+                })
+                .constants("is_result varchar=NO, as_locator varchar=NO")
+                .text("parameter_name", a -> a.parameter().name().isEmpty() ? null : a.parameter().name());
+        return addType(view, "udt", Argument::parameter)
+                .column(
+                        "parameter_default varchar",
+                        (a, scan) -> owns(a.routine, scan) ? PgExpressions.defaultOf(a.parameter().value()) : null);
+    }
+
+    private static ViewBuilder<?> privileges() {
+        return view("routine_privileges", scan -> scan.visible(RoutineDef.class).flatMap(routine -> grants(routine, scan)))
+                .column("grantor name", (grant, scan) -> userName(grant.entry.grantor(), scan))
+                .column("grantee name", (grant, scan) -> userName(grant.entry.grantee(), scan))
+                .name("specific", grant -> specificName(grant.routine))
+                .name("routine", grant -> grant.routine.name())
+                .constants("privilege_type varchar=EXECUTE")
+                .column(
+                        "is_grantable varchar",
+                        (grant, scan) -> grant.entry.grantable() || grant.entry.grantee() == scan.objects().ownerOf(grant.routine)
+                                ? "YES"
+                                : "NO")
+                .key(Key.NAME, "routine_name");
+    }
+
+    private static Stream<Grant> grants(RoutineDef routine, ViewBuilder.Scan scan) {
+        Authorizer user = scan.services().authorizer();
+        return scan.catalog().access().acl(ObjectAddress.of(routine)).entries().stream()
+                .filter(entry -> user.isAdministrator()
+                        || List.of(user.userId(), UserDef.PUBLIC_ID).contains(entry.grantee())
+                        || entry.grantor() == user.userId())
+                .map(entry -> new Grant(routine, entry));
+    }
+
+    private static String userName(long id, ViewBuilder.Scan scan) {
+        return id == UserDef.PUBLIC_ID ? TableInfo.Grant.PUBLIC : scan.catalog().access().nameOf(id);
+    }
+}
