@@ -6,6 +6,7 @@ CREATE SCHEMA vault AUTHORIZATION routine_owner;
 CREATE SCHEMA lobby AUTHORIZATION routine_user;
 SET ROLE routine_owner;
 CREATE TABLE vault.secret AS SELECT 'real' AS word;
+--> COUNT 1
 CREATE FUNCTION vault.open() RETURNS text LANGUAGE sql SECURITY DEFINER SET search_path = vault, pg_temp
     AS 'SELECT upper(word::varchar) || current_user FROM secret';
 CREATE FUNCTION vault.peek() RETURNS text LANGUAGE sql AS 'SELECT word FROM vault.secret';
@@ -14,57 +15,88 @@ CREATE FUNCTION vault.escapes() RETURNS text SECURITY DEFINER RETURN set_config(
 CREATE FUNCTION vault.simple() RETURNS int IMMUTABLE RETURN 1;
 CREATE PROCEDURE vault.noop() LANGUAGE sql AS '';
 CREATE FUNCTION vault.leaks() RETURNS int LEAKPROOF RETURN 1;
+--> ERROR 42501
 CREATE FUNCTION lobby.intrudes() RETURNS int RETURN 1;
+--> ERROR 42501
 RESET ROLE;
 CREATE VIEW shown AS SELECT vault.simple();
 CREATE TABLE checked (n int CHECK (n = vault.simple()));
 GRANT ALL ON shown, checked TO routine_user;
 SET ROLE routine_user;
 SELECT vault.open();
+--> ERROR 42501
 SELECT * FROM shown;
+--> 1
 INSERT INTO checked VALUES (1);
+--> COUNT 1
 RESET ROLE;
 GRANT USAGE ON SCHEMA vault TO routine_user;
 SET ROLE routine_user;
 SELECT vault.peek();
+--> ERROR 42501
 
 -- The caller's objects cannot replace those of the body.
 CREATE TEMP TABLE secret AS SELECT 'fake' AS word;
+--> COUNT 1
 CREATE FUNCTION pg_temp.upper(varchar) RETURNS text RETURN 'temporary';
 CREATE FUNCTION lobby.upper(varchar) RETURNS text RETURN 'hijacked';
 SET search_path = pg_temp, lobby, public;
 SELECT vault.open(), upper('a'::varchar), current_user;
+--> REALroutine_owner|hijacked|routine_user
 SELECT vault.fails();
+--> ERROR 42501
 SELECT vault.escapes();
+--> ERROR 42501
 SELECT current_user, current_setting('search_path');
+--> routine_user|pg_temp, lobby, public
 RESET search_path;
 
 CREATE OR REPLACE FUNCTION vault.simple() RETURNS int RETURN 2;
+--> ERROR 42501
 ALTER FUNCTION vault.peek SECURITY DEFINER;
+--> ERROR 42501
 ALTER FUNCTION vault.peek RENAME TO mine;
+--> ERROR 42501
 ALTER FUNCTION vault.peek OWNER TO routine_user;
+--> ERROR 42501
 ALTER FUNCTION lobby.upper OWNER TO routine_owner;
+--> ERROR 42501
 ALTER FUNCTION lobby.upper SET SCHEMA vault;
+--> ERROR 42501
 COMMENT ON PROCEDURE vault.noop IS 'mine';
+--> ERROR 42501
 DROP ROUTINE vault.noop;
+--> ERROR 42501
 SET ROLE routine_owner;
 REVOKE EXECUTE ON ALL FUNCTIONS IN SCHEMA vault FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION vault.open() TO routine_user;
 GRANT SELECT ON FUNCTION vault.open() TO routine_user;
+--> ERROR 0LP01
 SET ROLE routine_user;
 SELECT vault.open();
+--> REALroutine_owner
 SELECT vault.simple();
+--> ERROR 42501
 SELECT * FROM shown;
+--> ERROR 42501
 INSERT INTO checked VALUES (1);
+--> ERROR 42501
 CALL vault.noop();
 SELECT has_function_privilege('vault.open()', 'execute'), has_function_privilege('vault.simple()', 'execute');
+--> true|false
 SELECT routine_name, routine_definition FROM information_schema.routines WHERE routine_schema = 'vault';
+--> noop|NULL
+--> open|NULL
 RESET ROLE;
 REVOKE ALL ON ALL ROUTINES IN SCHEMA vault FROM PUBLIC;
 SELECT proname, proacl FROM pg_proc WHERE proname IN ('open', 'noop');
+--> noop|{routine_owner=X/routine_owner}
+--> open|{routine_owner=X/routine_owner,routine_user=X/routine_owner}
 SET ROLE routine_user;
 CALL vault.noop();
+--> ERROR 42501
 RESET ROLE;
 DROP ROLE routine_owner;
+--> ERROR 2BP01
 DROP OWNED BY routine_owner, routine_user CASCADE;
 DROP ROLE routine_owner, routine_user;

@@ -1,10 +1,8 @@
 -- Valid PostgreSQL that Tarn does not implement is not a syntax error.
 CREATE TABLE t (a int);
-CREATE OR REPLACE FUNCTION f() RETURNS int AS $$ SELECT 1; $$ LANGUAGE sql;
+CREATE OR REPLACE FUNCTION f() RETURNS int AS 'library', 'f' LANGUAGE c;
 --> ERROR 0A000
 DO $$ BEGIN CREATE COLLATION c FROM "C"; EXCEPTION WHEN others THEN NULL; END $$;
---> ERROR 0A000
-CALL p();
 --> ERROR 0A000
 CREATE RULE r AS ON INSERT TO t DO NOTHING;
 --> ERROR 0A000

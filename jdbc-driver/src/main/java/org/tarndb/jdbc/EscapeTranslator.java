@@ -1,17 +1,17 @@
 package org.tarndb.jdbc;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.StringJoiner;
-import org.tarndb.planner.api.FunctionInfo;
-import org.tarndb.planner.api.Session;
-import java.util.function.Function;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tarndb.planner.api.FunctionInfo;
+import org.tarndb.planner.api.Session;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -66,12 +66,12 @@ final class EscapeTranslator {
      * @throws TarnException if an escape is unknown or unterminated
      */
     static String translate(String sql, Session session) {
-        return sql.indexOf('{') < 0 ? sql : translate(sql, session::routines, new BitSet());
+        return translate(sql, session::routines, new BitSet());
     }
 
     /** Translates like {@link #translate(String, Session)}, and reports the markers that it removes from a call. */
     static String translate(String sql, Function<String, List<FunctionInfo>> routines, BitSet outputMarkers) {
-        return new EscapeTranslator(sql, routines, outputMarkers).run();
+        return sql.indexOf('{') < 0 ? sql : new EscapeTranslator(sql, routines, outputMarkers).run();
     }
 
     private String run() {
@@ -153,13 +153,19 @@ final class EscapeTranslator {
     /** Removes the markers for OUT parameters if the call has an argument for every parameter of a function. */
     private String withoutOutputs(String call, List<FunctionInfo> overloads) {
         int open = call.indexOf('(');
-        List<String> arguments = call.endsWith(")") ? splitArguments(call.substring(open + 1, call.length() - 1)) : List.of();
+        List<String> arguments =
+                call.endsWith(")") ? splitArguments(call.substring(open + 1, call.length() - 1)) : List.of();
         List<List<Boolean>> modes = overloads.stream()
-                .map(function -> function.parameters().stream().map(FunctionInfo.Value::input).toList())
-                .filter(inputs -> inputs.size() == arguments.size() || Collections.frequency(inputs, true) == arguments.size())
+                .map(function -> function.parameters().stream()
+                        .map(FunctionInfo.Value::input)
+                        .toList())
+                .filter(inputs ->
+                        inputs.size() == arguments.size() || Collections.frequency(inputs, true) == arguments.size())
                 .distinct()
                 .toList();
-        if (modes.size() != 1 || modes.get(0).size() != arguments.size() || !modes.get(0).contains(false)) {
+        if (modes.size() != 1
+                || modes.get(0).size() != arguments.size()
+                || !modes.get(0).contains(false)) {
             return call;
         }
         StringJoiner inputs = new StringJoiner(", ", call.substring(0, open + 1), ")");

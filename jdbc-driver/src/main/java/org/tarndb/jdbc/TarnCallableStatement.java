@@ -1,6 +1,5 @@
 package org.tarndb.jdbc;
 
-import java.util.BitSet;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
@@ -19,6 +18,7 @@ import java.sql.SQLType;
 import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.util.BitSet;
 import java.util.Calendar;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,11 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
     private @Nullable ResultSet output;
 
     private TarnCallableStatement(
-            TarnConnection connection, boolean scrollable, int holdability, PreparedSql prepared, BitSet outputMarkers) {
+            TarnConnection connection,
+            boolean scrollable,
+            int holdability,
+            PreparedSql prepared,
+            BitSet outputMarkers) {
         super(connection, scrollable, holdability, prepared);
         this.outputMarkers = outputMarkers;
         this.outputs = (BitSet) outputMarkers.clone();
@@ -57,7 +61,8 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
     static TarnCallableStatement of(TarnConnection connection, String sql, boolean scrollable, int holdability) {
         String call = RESULT_PARAMETER.matcher(sql).replaceFirst("{");
         BitSet removed = new BitSet();
-        PreparedSql prepared = connection.session().prepare(EscapeTranslator.translate(call, connection.session()::routines, removed));
+        PreparedSql prepared =
+                connection.session().prepare(EscapeTranslator.translate(call, connection.session()::routines, removed));
         int offset = call.equals(sql) ? 0 : 1;
         BitSet markers = new BitSet();
         markers.set(0, offset);
@@ -95,7 +100,8 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
                 output = null;
                 throw SqlErrors.of(
                         ErrorCode.PARAMETER_COUNT,
-                        "call has " + columns + " outputs, but " + outputs.cardinality() + " parameters are registered");
+                        "call has " + columns + " outputs, but " + outputs.cardinality()
+                                + " parameters are registered");
             }
         }
         return outcome;

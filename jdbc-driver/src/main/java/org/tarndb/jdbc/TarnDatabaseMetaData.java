@@ -162,7 +162,8 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
             @Nullable String procedurePattern,
             @Nullable String columnPattern)
             throws SQLException {
-        return result(session -> MetadataRows.procedureColumns(session, catalog, schemaPattern, procedurePattern, columnPattern));
+        return result(session ->
+                MetadataRows.procedureColumns(session, catalog, schemaPattern, procedurePattern, columnPattern));
     }
 
     @Override
@@ -481,7 +482,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public boolean supportsCatalogsInProcedureCalls() {
-        return false;
+        return true;
     }
 
     @Override

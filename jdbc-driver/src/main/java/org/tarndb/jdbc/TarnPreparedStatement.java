@@ -1,7 +1,5 @@
 package org.tarndb.jdbc;
 
-import java.util.BitSet;
-import java.sql.Types;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -25,8 +23,10 @@ import java.sql.SQLType;
 import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Calendar;
 import java.util.List;
 import java.util.Set;
@@ -84,7 +84,9 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     private int inputIndex(int index) throws SQLException {
         requireOpen();
         BitSet outputs = outputMarkers();
-        int input = outputs.isEmpty() || index < 1 ? index - 1 : index - 1 - outputs.get(0, index).cardinality();
+        int input = outputs.isEmpty() || index < 1
+                ? index - 1
+                : index - 1 - outputs.get(0, index).cardinality();
         if (input < 0 || input >= parameters.count() || outputs.get(index - 1)) {
             throw SqlErrors.of(
                     ErrorCode.INVALID_INDEX,
@@ -267,7 +269,11 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
         int column = 0;
         for (int i = 0; i < markerCount(); i++) {
             if (outputMarkers().get(i)) {
-                types.add(i, column < prepared.columns().size() ? prepared.columns().get(column).type() : SqlType.TEXT);
+                types.add(
+                        i,
+                        column < prepared.columns().size()
+                                ? prepared.columns().get(column).type()
+                                : SqlType.TEXT);
                 modes.add(ParameterMetaData.parameterModeOut);
             } else {
                 modes.add(isOutput(i + 1) ? ParameterMetaData.parameterModeInOut : ParameterMetaData.parameterModeIn);

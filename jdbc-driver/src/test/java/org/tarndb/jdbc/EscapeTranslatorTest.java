@@ -1,12 +1,12 @@
 package org.tarndb.jdbc;
 
-import java.util.BitSet;
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.BitSet;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,8 +76,7 @@ class EscapeTranslatorTest {
 
     @Test
     void preservesNulCharacters() {
-        assertEquals(
-                "SELECT DATE '2000-01-01', '\0', 1", translate("SELECT {d '2000-01-01'}, '\0', 1"));
+        assertEquals("SELECT DATE '2000-01-01', '\0', 1", translate("SELECT {d '2000-01-01'}, '\0', 1"));
         assertEquals("\0 DATE '2000-01-01'", translate("\0 {d '2000-01-01'}"));
     }
 

@@ -41,7 +41,8 @@ class RandomDdlTest {
 
     /**
      * Statements with placeholders: {@code $n} is a new name, and {@code $s} a schema. The others choose an existing
-     * table, relation, view, sequence, enum, domain, type, composite type, row type or index. {@code $c} and {@code $k} are a column and a constraint of the
+     * table, relation, view, sequence, enum, domain, type, composite type, row type, function or index. {@code $c} and
+     * {@code $k} are a column and a constraint of the
      * latest table or relation. {@code $R} and {@code $C} repeat the latest relation and column.
      */
     private static final List<String> TEMPLATES = """
@@ -74,6 +75,18 @@ class RandomDdlTest {
             ALTER TYPE $o RENAME TO $n
             COMMENT ON COLUMN $o.$c IS '$n'
             DROP TYPE $o
+            CREATE FUNCTION $s.$n(a bigint) RETURNS int IMMUTABLE RETURN a + 1
+            CREATE FUNCTION $s.$n(a bigint, b $y = NULL) RETURNS int LANGUAGE sql AS 'SELECT 1'
+            CREATE FUNCTION $s.$n(a bigint = $f(1)) RETURNS int RETURN $f(2) + nextval('$q')
+            CREATE FUNCTION $s.$n(a bigint) RETURNS int BEGIN ATOMIC SELECT 1 FROM $r WHERE $c IS NULL; END
+            CREATE VIEW $s.$n AS SELECT $f(1) AS $n
+            CREATE DOMAIN $s.$n AS int CHECK ($f(VALUE) <> 0)
+            ALTER TABLE $t ADD $n int DEFAULT $f(1)
+            ALTER TABLE $t ADD CONSTRAINT $n CHECK ($f(1) <> 0)
+            ALTER FUNCTION $f RENAME TO $n
+            ALTER FUNCTION $f SET SCHEMA $s
+            COMMENT ON FUNCTION $f IS '$n'
+            DROP FUNCTION $f
             ALTER TABLE $t ADD $n $d[]
             ALTER TABLE $t ADD $n $y
             ALTER TABLE $t ADD $n $e DEFAULT 'x'
@@ -160,6 +173,7 @@ class RandomDdlTest {
                 WHERE oid >= 16384 AND contype::text <> 'n'
             UNION ALL SELECT '2604 ' || oid || ' 0|default ' || adrelid::regclass::text || '.' || attname FROM pg_attrdef
                 JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum
+            UNION ALL SELECT '1255 ' || oid || ' 0|function ' || oid::regprocedure FROM pg_proc WHERE oid >= 16384
             UNION ALL SELECT '2618 ' || oid || ' 0|rule ' || ev_class::regclass::text FROM pg_rewrite WHERE oid >= 16384
             """;
 
@@ -333,6 +347,7 @@ class RandomDdlTest {
                 case "v" -> query(tarn, RELATIONS + "('v')");
                 case "q" -> query(tarn, RELATIONS + "('S')");
                 case "i" -> query(tarn, RELATIONS + "('i')");
+                case "f" -> query(tarn, "SELECT oid::regproc FROM pg_proc WHERE oid >= 16384");
                 case "e" -> query(tarn, TYPES + "('e')");
                 case "d" -> query(tarn, TYPES + "('d')");
                 case "y" -> query(tarn, TYPES + "('e', 'd')");

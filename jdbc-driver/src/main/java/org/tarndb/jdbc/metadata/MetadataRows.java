@@ -1,10 +1,10 @@
 package org.tarndb.jdbc.metadata;
 
-import java.util.Collections;
 import java.sql.DatabaseMetaData;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -337,7 +337,8 @@ public final class MetadataRows {
             FunctionInfo function, FunctionInfo.Value value, int role, int position) {
         SqlType type = Objects.requireNonNullElse(value.type(), SqlType.UNKNOWN);
         String name = Objects.requireNonNullElse(
-                value.name(), position == 0 || role == DatabaseMetaData.functionColumnResult ? "returnValue" : "$" + position);
+                value.name(),
+                position == 0 || role == DatabaseMetaData.functionColumnResult ? "returnValue" : "$" + position);
         return row(
                 TableInfo.CATALOG,
                 function.schema(),
@@ -366,7 +367,15 @@ public final class MetadataRows {
                     ? DatabaseMetaData.procedureReturnsResult
                     : DatabaseMetaData.procedureNoResult;
             rows.add(row(
-                    TableInfo.CATALOG, procedure.schema(), procedure.name(), null, null, null, procedure.description(), type, procedure.specificName()));
+                    TableInfo.CATALOG,
+                    procedure.schema(),
+                    procedure.name(),
+                    null,
+                    null,
+                    null,
+                    procedure.description(),
+                    type,
+                    procedure.specificName()));
         }
         return toRows(MetadataColumns.PROCEDURES, rows);
     }
@@ -385,7 +394,8 @@ public final class MetadataRows {
                 int role = !value.output()
                         ? DatabaseMetaData.procedureColumnIn
                         : value.input() ? DatabaseMetaData.procedureColumnInOut : DatabaseMetaData.procedureColumnOut;
-                List<@Nullable Object> row = new ArrayList<>(Arrays.asList(functionColumn(procedure, value, role, i + 1)));
+                List<@Nullable Object> row =
+                        new ArrayList<>(Arrays.asList(functionColumn(procedure, value, role, i + 1)));
                 row.addAll(13, Collections.nCopies(3, null)); // COLUMN_DEF, SQL_DATA_TYPE and SQL_DATETIME_SUB
                 if (names.test(String.valueOf(row.get(3)))) {
                     rows.add(row.toArray());
@@ -407,7 +417,8 @@ public final class MetadataRows {
         Predicate<String> schemas = like(schemaPattern);
         Predicate<String> names = like(pattern);
         return session.functions().stream()
-                .filter(found -> found.procedure() == procedures && schemas.test(found.schema()) && names.test(found.name()))
+                .filter(found ->
+                        found.procedure() == procedures && schemas.test(found.schema()) && names.test(found.name()))
                 .sorted(Comparator.comparing(FunctionInfo::schema).thenComparing(FunctionInfo::specificName))
                 .toList();
     }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
 
 /** Reflection-based helpers for comparing and traversing syntax trees. */
 public final class Trees {
@@ -19,6 +20,9 @@ public final class Trees {
     public static String format(@Nullable Object value) {
         if (value instanceof Identifier name) {
             return name.quoted() ? '"' + name.text() + '"' : name.text();
+        }
+        if (value instanceof QualifiedName name && name.signature() == null) {
+            return "QualifiedName(" + format(name.parts()) + ")";
         }
         if (value instanceof Record tree) {
             return tree.getClass().getSimpleName()

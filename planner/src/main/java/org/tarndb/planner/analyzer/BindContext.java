@@ -82,6 +82,7 @@ public final class BindContext {
     private BindContext root = this;
 
     private final Set<RoutineDef.Volatility> called = EnumSet.noneOf(RoutineDef.Volatility.class);
+    private boolean isIndex;
     private int inlinedBodies;
     private List<Long> inlining = List.of();
     private int sideEffects;
@@ -127,7 +128,14 @@ public final class BindContext {
         for (RoutineDef routine : routines) {
             catalog = catalog.withSchema(routine.name().schema()).withObject(routine);
         }
-        return ofStoredSql(catalog);
+        BindContext context = ofStoredSql(catalog);
+        context.isIndex = true;
+        return context;
+    }
+
+    /** Returns whether a column reference may stand for an aggregate or a set, so that inlining must not drop it. */
+    boolean hasVirtualColumns() {
+        return root == this && !isIndex;
     }
 
     public BindContext withoutInlining() {

@@ -1,15 +1,11 @@
 package org.tarndb.planner.analyzer;
 
 import java.util.Objects;
-import java.util.List;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.DomainDef;
-import org.tarndb.storage.catalog.SearchPath;
 
 /** Binder for column default expressions, which the catalog stores as SQL text. */
 public final class DefaultBinder {
@@ -22,12 +18,16 @@ public final class DefaultBinder {
             return Literal.ofNull(column.type());
         }
         Expression node = new SqlParser().parseExpression(sql);
-        ColumnDef source = column.expression() != null ? column : Objects.requireNonNull(column.scalarDomain()).value();
-        return context.inStoredSql(Objects.requireNonNull(source.expression()), () -> context.coercer()
-                .assign(
-                        new ExpressionBinder(context, new RowScope(), "DEFAULT expressions")
-                                .bindFor(node, column.type()),
-                        column,
-                        node));
+        ColumnDef source = column.expression() != null
+                ? column
+                : Objects.requireNonNull(column.scalarDomain()).value();
+        return context.inStoredSql(
+                Objects.requireNonNull(source.expression()),
+                () -> context.coercer()
+                        .assign(
+                                new ExpressionBinder(context, new RowScope(), "DEFAULT expressions")
+                                        .bindFor(node, column.type()),
+                                column,
+                                node));
     }
 }

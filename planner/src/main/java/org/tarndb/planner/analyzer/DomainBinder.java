@@ -95,7 +95,8 @@ public final class DomainBinder {
     public static Expr condition(DomainDef domain, CheckDef check, BindContext context) {
         Expression node = new SqlParser()
                 .parseExpression(check.condition().equals(DomainDef.NOT_NULL) ? "value IS NOT NULL" : check.sql());
-        return context.inStoredSql(check.condition(), () -> binder(domain, context).bindCondition(node));
+        return context.inStoredSql(
+                check.condition(), () -> binder(domain, context).bindCondition(node));
     }
 
     /** Returns a binder in whose scope {@code value} is the only column. */

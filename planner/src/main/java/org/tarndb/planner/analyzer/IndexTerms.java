@@ -1,12 +1,12 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.planner.expr.Expr;
-import org.tarndb.storage.catalog.IndexDef;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 
 /** The bound index expressions and partial index predicates of tables. Thread-safe. */
@@ -31,7 +31,8 @@ public final class IndexTerms {
     private static Expr bind(TableDef table, String sql, Catalog catalog) {
         BindContext context = table.indexes().stream()
                 .map(IndexDef::shape)
-                .filter(shape -> !shape.routines().isEmpty() && shape.expressions().contains(sql))
+                .filter(shape ->
+                        !shape.routines().isEmpty() && shape.expressions().contains(sql))
                 .findFirst()
                 .map(shape -> BindContext.ofIndex(shape.routines()))
                 .orElseGet(() -> BindContext.ofStoredSql(catalog));

@@ -1,8 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.planner.catalog.PgRoutines;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -12,6 +9,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -28,6 +27,7 @@ import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.CastExpr;
@@ -308,7 +308,8 @@ public final class RoutineBinder {
 
     /** Returns the expression of a body that is a single {@code SELECT} or {@code RETURN} of it, or null. */
     private static @Nullable Expression soleExpression(RoutineDef definition) {
-        List<ScriptStatement> statements = ScriptSplitter.split(definition.body().text());
+        List<ScriptStatement> statements =
+                ScriptSplitter.split(definition.body().text());
         if (!definition.language().equals(RoutineDef.SQL)) {
             Matcher value = statements.size() == 2 && statements.get(1).text().equalsIgnoreCase("end")
                     ? SOLE_RETURN.matcher(statements.get(0).text())
@@ -340,8 +341,10 @@ public final class RoutineBinder {
     private @Nullable Expr inline(Routine routine, List<Expr> arguments) {
         RoutineDef definition = routine.definition();
         List<ColumnDef> inputs = routine.inputs();
-        if ((!definition.language().equals(RoutineDef.SQL) && definition.volatility() != RoutineDef.Volatility.IMMUTABLE)
-                || !Set.of("search_path").containsAll(definition.attributes().settings().keySet())
+        if ((!definition.language().equals(RoutineDef.SQL)
+                        && definition.volatility() != RoutineDef.Volatility.IMMUTABLE)
+                || !Set.of("search_path")
+                        .containsAll(definition.attributes().settings().keySet())
                 || definition.returnsVoid()
                 || routine.result().domain() != null
                 || routine.result().type().kind() == TypeKind.ROW
@@ -379,7 +382,7 @@ public final class RoutineBinder {
                 : Exprs.mapChildren(expr, RoutineBinder::toColumns);
     }
 
-    private static @Nullable Expr substitute(Expr body, RoutineDef definition, List<Expr> arguments) {
+    private @Nullable Expr substitute(Expr body, RoutineDef definition, List<Expr> arguments) {
         boolean changesSession = definition.attributes().changesSession();
         if (changesSession && Exprs.contains(body, RoutineBinder::isStoredCall)) {
             return null;
@@ -403,9 +406,8 @@ public final class RoutineBinder {
                 nullTests.add(Call.of(Intrinsic.IS_NULL, SqlType.BOOLEAN, argument));
                 uses[i]++;
             }
-            // An unused argument may be an aggregate or return a set, and a repeated one may be expensive.
             if (uses[i] == 0
-                    ? !(argument instanceof Literal)
+                    ? context.hasVirtualColumns() && Exprs.usesColumns(argument)
                     : uses[i] > 1 && Exprs.contains(argument, RoutineBinder::isExpensive)) {
                 return null;
             }

@@ -1,11 +1,8 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.planner.catalog.PgRoutines;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -14,17 +11,15 @@ import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.RoutineParameter;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.api.ResultColumn;
-import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Parameter;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;

@@ -69,7 +69,8 @@ public record WriteTarget(
                 : of((TableDef) Objects.requireNonNull(source));
         context.exit();
         Select select = Objects.requireNonNull(simpleSelect((Query) new SqlParser().parse(view.sql())));
-        return context.privileges().inView(view, () -> context.inStoredSql(() -> base.bind(view, select, planner)));
+        return context.privileges()
+                .inView(view, () -> context.inStoredSql(view.query(), () -> base.bind(view, select, planner)));
     }
 
     public static TarnException notUpdatable(SchemaObject view, Node node) {

@@ -1,12 +1,12 @@
 package org.tarndb.planner.api;
 
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.catalog.Catalog;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A description of one overload of a function or procedure, for client tools.
@@ -50,12 +50,17 @@ public record FunctionInfo(
                         .filter(parameter -> parameter.mode() != RoutineDef.Mode.TABLE)
                         .map(Value::of)
                         .toList(),
-                routine.procedure() ? List.of() : results.stream().map(Value::of).toList(),
+                routine.procedure()
+                        ? List.of()
+                        : results.stream().map(Value::of).toList(),
                 routine.returnsSet());
     }
 
     /** Returns the name and the input types, which identify the overload. */
     public String specificName() {
-        return parameters.stream().filter(Value::input).map(Value::typeName).collect(Collectors.joining(", ", name + "(", ")"));
+        return parameters.stream()
+                .filter(Value::input)
+                .map(Value::typeName)
+                .collect(Collectors.joining(", ", name + "(", ")"));
     }
 }

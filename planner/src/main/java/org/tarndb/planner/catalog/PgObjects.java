@@ -1,7 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import org.tarndb.storage.catalog.PseudoType;
-import org.tarndb.storage.catalog.RoutineDef;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -35,6 +33,8 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
@@ -473,7 +473,8 @@ public final class PgObjects {
     }
 
     public @Nullable RoutineDef routine(long oid) {
-        return catalog.object(TypeOids.objectIdOf(oid)) instanceof RoutineDef routine && TypeOids.ofObject(routine.id()) == oid
+        return catalog.object(TypeOids.objectIdOf(oid)) instanceof RoutineDef routine
+                        && TypeOids.ofObject(routine.id()) == oid
                 ? routine
                 : null;
     }

@@ -1,14 +1,12 @@
 package org.tarndb.planner.catalog;
 
-import java.util.HashSet;
-import java.util.Set;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.SearchPath;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -18,11 +16,13 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Mode;
 import org.tarndb.storage.catalog.RoutineDef.Parameter;
+import org.tarndb.storage.catalog.SearchPath;
 
 /** The lookup of stored routines, and their SQL text as dumps and {@code pg_get_functiondef} show it. */
 public final class PgRoutines {
@@ -32,7 +32,9 @@ public final class PgRoutines {
     /** Returns the schemas to search for a name. The temporary schema must be named, so that it cannot hide others. */
     public static List<String> schemasFor(List<String> name, SearchPath path, Catalog catalog) {
         if (name.size() > 1) {
-            return Stream.of(path.expand(name.get(name.size() - 2))).filter(path::canAccess).toList();
+            return Stream.of(path.expand(name.get(name.size() - 2)))
+                    .filter(path::canAccess)
+                    .toList();
         }
         List<String> schemas = PgNames.lookupOrder(path, catalog);
         schemas.removeIf(SearchPath::isTemporary);
@@ -56,7 +58,11 @@ public final class PgRoutines {
     public static String arguments(RoutineDef routine, boolean withDefaults, Function<ColumnDef, String> types) {
         StringJoiner list = new StringJoiner(", ");
         for (Parameter parameter : routine.parameters()) {
-            String value = withDefaults ? (parameter.pseudo() == null ? PgExpressions.defaultOf(parameter.value()) : parameter.value().defaultSql()) : null;
+            String value = withDefaults
+                    ? (parameter.pseudo() == null
+                            ? PgExpressions.defaultOf(parameter.value())
+                            : parameter.value().defaultSql())
+                    : null;
             if (parameter.mode() != Mode.TABLE) {
                 list.add((parameter.mode() == Mode.IN && !routine.procedure() ? "" : parameter.mode() + " ")
                         + named(parameter, types)

@@ -1,14 +1,14 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.parser.SqlParser;
-import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.StoredSql;
 import java.util.List;
+import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.type.SqlType;
@@ -32,7 +32,8 @@ public record CheckCondition(CompiledRowExpression expression) {
         }
         // Sessions share the result, but the bodies depend on their search paths and privileges.
         BindContext context = BindContext.ofStoredSql(catalogOf(statement)).withoutInlining();
-        return of(context.inStoredSql(sql, new RowExpressionBinder(table, "check constraint", node, context)::bindCheck));
+        return of(
+                context.inStoredSql(sql, new RowExpressionBinder(table, "check constraint", node, context)::bindCheck));
     }
 
     static Catalog catalogOf(EvaluationContext statement) {

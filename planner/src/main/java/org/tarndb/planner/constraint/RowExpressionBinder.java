@@ -1,7 +1,5 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.planner.analyzer.RoutineBinder;
-import org.tarndb.storage.catalog.RoutineDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
@@ -12,6 +10,7 @@ import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Projection;
+import org.tarndb.planner.analyzer.RoutineBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.Call;
@@ -22,6 +21,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Function;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -106,10 +106,12 @@ public final class RowExpressionBinder {
                                 + " can return different results for the same row.");
             }
             if (RoutineBinder.isStoredCall(part)) {
-                throw StatementErrors.unsupported("calling " + ((Call) part).function().sqlName() + " in an " + description, node)
+                throw StatementErrors.unsupported(
+                                "calling " + ((Call) part).function().sqlName() + " in an " + description, node)
                         .withDetail("Recovery and replicas compute index entries too, so Tarn must be able to verify"
                                 + " that the function is immutable.")
-                        .withHint("Make its body a single expression over immutable functions, or index a generated column.");
+                        .withHint(
+                                "Make its body a single expression over immutable functions, or index a generated column.");
             }
             if (part instanceof CastExpr cast
                     && !(cast.operand() instanceof Literal)

@@ -1,6 +1,5 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.storage.catalog.RoutineDef;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.RowExpressionCompiler;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -55,7 +55,12 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private record Parsed(Expression node, List<String> names) {}
 
     /** A cache key: the SQL text, and the names and types of the table columns that it references. */
-    private record Key(String sql, List<String> names, List<SqlType> types, List<TypeDef> definitions, List<RoutineDef> routines) {}
+    private record Key(
+            String sql,
+            List<String> names,
+            List<SqlType> types,
+            List<TypeDef> definitions,
+            List<RoutineDef> routines) {}
 
     private static final Cache<String, Parsed> PARSED =
             Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
@@ -83,7 +88,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
                 ordinals.add(ordinal);
             }
         }
-        CompiledRowExpression compiled = compileCached(table, new Key(sql, names, types, TypeDef.usedBy(types), routines));
+        CompiledRowExpression compiled =
+                compileCached(table, new Key(sql, names, types, TypeDef.usedBy(types), routines));
         return compiled.withColumns(
                 compiled.columns().stream().map(ordinals::get).toList());
     }
@@ -191,7 +197,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private static CompiledRowExpression compileCached(TableDef table, Key key) {
         CompiledRowExpression cached = COMPILED.getIfPresent(key);
         if (cached == null) {
-            cached = new RowExpressionBinder(tableOf(table, key), "index expression", parseCached(key.sql).node, key.routines)
+            cached = new RowExpressionBinder(
+                            tableOf(table, key), "index expression", parseCached(key.sql).node, key.routines)
                     .bind()
                     .compile();
             COMPILED.put(key, cached);

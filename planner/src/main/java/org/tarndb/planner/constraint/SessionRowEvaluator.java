@@ -1,6 +1,5 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.planner.analyzer.NameResolver;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -8,13 +7,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DefaultBinder;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.dml.TargetTable;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.statement.RowCheck;
@@ -85,7 +84,9 @@ public final class SessionRowEvaluator implements RowEvaluator {
             int ordinal = ordinals.get(i);
             Expr expr = DefaultBinder.bind(
                     table.columns().get(ordinal),
-                    BindContext.of(CheckCondition.catalogOf(evaluation), evaluation.session().searchPath()));
+                    BindContext.of(
+                            CheckCondition.catalogOf(evaluation),
+                            evaluation.session().searchPath()));
             Object value = ExprCompiler.compile(expr).value(evaluation);
             values[i] = assembler.assign(
                     ordinal, value, expr.type(), evaluation.session().zone());

@@ -1,14 +1,13 @@
 package org.tarndb.planner.constraint;
 
-import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.Catalog;
-import java.lang.ref.WeakReference;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
-import org.tarndb.parser.SqlParser;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -89,7 +88,8 @@ public final class TableChecks {
         /** Returns the row validator for a table definition, which is looked up by identity. */
         public RowCheck of(TableDef table, EvaluationContext context) {
             TableChecks checks = compiled.getIfPresent(table);
-            if (checks == null || (checks.catalog != null && !checks.catalog.refersTo(CheckCondition.catalogOf(context)))) {
+            if (checks == null
+                    || (checks.catalog != null && !checks.catalog.refersTo(CheckCondition.catalogOf(context)))) {
                 checks = new TableChecks(table, context);
                 compiled.put(table, checks);
             }

@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.catalog.Catalog;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.function.Declarations.Declaration;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -159,7 +159,10 @@ public final class FunctionRegistry {
                 .flatMap(declaration -> Signature.parseAll(declaration.signature).stream()
                         .filter(signature -> !Signature.isOperator(signature.name()))
                         .map(signature -> new FunctionInfo(
-                                Catalog.PG_CATALOG, signature.name(), declaration.description, false,
+                                Catalog.PG_CATALOG,
+                                signature.name(),
+                                declaration.description,
+                                false,
                                 describe(signature.parameters()),
                                 describe(signature.results()),
                                 declaration.kind == FunctionDefinition.Kind.SET_RETURNING)))
@@ -172,11 +175,15 @@ public final class FunctionRegistry {
                         ? new FunctionInfo.Value(
                                 parameter.name(),
                                 concrete.type(),
-                                concrete.type().shortName(), true, false)
+                                concrete.type().shortName(),
+                                true,
+                                false)
                         : new FunctionInfo.Value(
                                 parameter.name(),
                                 null,
-                                parameter.type().toString().toLowerCase(Locale.ROOT), true, false))
+                                parameter.type().toString().toLowerCase(Locale.ROOT),
+                                true,
+                                false))
                 .toList();
     }
 

@@ -1,7 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.catalog.PgRoutines;
-import org.tarndb.storage.catalog.RoutineDef;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
@@ -31,12 +29,14 @@ import org.tarndb.planner.api.ScrollableRows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.api.TableInfo;
+import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.constraint.SessionRowEvaluator;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
@@ -479,7 +479,8 @@ public final class DefaultSession implements Session {
         Stream<FunctionInfo> stored = catalog.objects(RoutineDef.class).stream()
                 .filter(routine -> searchPath().canAccess(routine.name().schema()))
                 .map(routine -> FunctionInfo.of(routine, catalog));
-        return Stream.concat(BuiltinFunctions.REGISTRY.describe().stream(), stored).toList();
+        return Stream.concat(BuiltinFunctions.REGISTRY.describe().stream(), stored)
+                .toList();
     }
 
     @Override

@@ -65,7 +65,7 @@ final class PgCatalog {
                         PgRelationViews.all(),
                         PgConstraintViews.all(),
                         RoutineViews.inPgCatalog(),
- PgTypeViews.all())
+                        PgTypeViews.all())
                 .flatMap(List::stream)
                 .map(ViewBuilder::build)
                 .forEach(view -> VIEWS.put(view.name(), view));

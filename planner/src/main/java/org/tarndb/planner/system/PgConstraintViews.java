@@ -1,6 +1,5 @@
 package org.tarndb.planner.system;
 
-import org.tarndb.storage.catalog.RoutineDef;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
@@ -219,7 +219,9 @@ final class PgConstraintViews {
                                     && target.kind() != ObjectKind.SCHEMA
                             ? new Location(PgObjects.PG_TYPE_OID, domain.value().typeOid(), 0)
                             : objects.locate(target);
-            if (object instanceof RoutineDef routine && target.kind().hasRows() && !routine.body().uses().contains(target)) {
+            if (object instanceof RoutineDef routine
+                    && target.kind().hasRows()
+                    && !routine.body().uses().contains(target)) {
                 to = new Location(PgObjects.PG_TYPE_OID, TypeOids.ofObject(target.id()), 0);
             }
             boolean impliedByColumn = source.kind() == ObjectKind.VIEW

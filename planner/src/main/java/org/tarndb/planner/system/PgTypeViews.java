@@ -3,17 +3,12 @@ package org.tarndb.planner.system;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgType;
-import org.tarndb.planner.function.FunctionDefinition;
-import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.DomainDef;
@@ -28,7 +23,6 @@ import org.tarndb.storage.type.TypeOids;
 final class PgTypeViews {
     static final NamedOid DEFAULT_COLLATION = new NamedOid(100, "default");
     static final NamedOid C_COLLATION = new NamedOid(950, "C");
-
 
     private record Label(long typeOid, int position, String text) {}
 

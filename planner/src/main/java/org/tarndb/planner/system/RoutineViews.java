@@ -1,11 +1,14 @@
 package org.tarndb.planner.system;
 
+import static org.tarndb.planner.system.ViewBuilder.view;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,6 +24,8 @@ import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.RoutineMatch;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.function.builtin.PgFunctions;
+import org.tarndb.planner.system.ViewBuilder.Key;
+import org.tarndb.planner.system.ViewBuilder.Property;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -29,15 +34,10 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
-import org.tarndb.storage.catalog.UserDef;
-import org.tarndb.storage.type.TypeOids;
-import static org.tarndb.planner.system.ViewBuilder.view;
-
-import java.util.function.Function;
-import org.tarndb.planner.system.ViewBuilder.Key;
-import org.tarndb.planner.system.ViewBuilder.Property;
 import org.tarndb.storage.catalog.RoutineDef.Mode;
 import org.tarndb.storage.catalog.RoutineDef.Parameter;
+import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.type.TypeOids;
 
 /** The system views that describe functions and procedures. */
 final class RoutineViews {
@@ -46,7 +46,10 @@ final class RoutineViews {
             new TreeMap<>(Map.of("internal", 12L, RoutineDef.SQL, 14L, "plpgsql", 12000L));
 
     /** A row of {@code pg_proc}: a built-in or a stored function. */
-    private record Proc(long oid, @Nullable FunctionInfo builtIn, @Nullable RoutineDef stored) {}
+    private record Proc(
+            long oid,
+            @Nullable FunctionInfo builtIn,
+            @Nullable RoutineDef stored) {}
 
     private record Argument(RoutineDef routine, int position) {
         Parameter parameter() {
@@ -93,21 +96,41 @@ final class RoutineViews {
                 .column("proname name", either(routine -> routine.name().name(), FunctionInfo::name))
                 .column(
                         "pronamespace oid",
-                        (p, scan) -> p.stored == null ? Long.valueOf(PgObjects.PG_CATALOG_OID) : scan.schemaOid(p.stored.name()))
+                        (p, scan) -> p.stored == null
+                                ? Long.valueOf(PgObjects.PG_CATALOG_OID)
+                                : scan.schemaOid(p.stored.name()))
                 .column("proowner oid", (p, scan) -> scan.ownerOid(p.stored))
                 .column("prolang oid", stored(routine -> LANGUAGES.get(routine.language()), LANGUAGES.get("internal")))
-                .column("procost float4", stored(routine -> Double.valueOf(routine.attributes().cost()), 1.0))
-                .column("prorows float4", stored(routine -> Double.valueOf(routine.attributes().rows()), null))
+                .column(
+                        "procost float4",
+                        stored(routine -> Double.valueOf(routine.attributes().cost()), 1.0))
+                .column(
+                        "prorows float4",
+                        stored(routine -> Double.valueOf(routine.attributes().rows()), null))
                 .column("provariadic oid", stored(RoutineViews::variadicOid, 0))
                 .column("prokind text", either(routine -> routine.procedure() ? 'p' : 'f', f -> kind(f.name())))
                 .column("prosecdef bool", stored(routine -> routine.attributes().securityDefiner(), false))
-                .column("proleakproof bool", stored(routine -> routine.attributes().leakproof(), false))
-                .column("proisstrict bool", stored(routine -> routine.attributes().strict(), null))
+                .column(
+                        "proleakproof bool",
+                        stored(routine -> routine.attributes().leakproof(), false))
+                .column(
+                        "proisstrict bool",
+                        stored(routine -> routine.attributes().strict(), null))
                 .column("proretset bool", either(RoutineDef::returnsSet, FunctionInfo::returnsRows))
-                .column("provolatile text", stored(r -> Character.toLowerCase(r.volatility().name().charAt(0)), null))
-                .column("proparallel text", stored(routine -> routine.attributes().parallel().charAt(0), null))
-                .column("pronargs int2", either(routine -> routine.inputs().size(), f -> f.parameters().size()))
-                .column("pronargdefaults int2", stored(routine -> defaults(routine).size(), 0))
+                .column(
+                        "provolatile text",
+                        stored(r -> Character.toLowerCase(r.volatility().name().charAt(0)), null))
+                .column(
+                        "proparallel text",
+                        stored(routine -> routine.attributes().parallel().charAt(0), null))
+                .column(
+                        "pronargs int2",
+                        either(
+                                routine -> routine.inputs().size(),
+                                f -> f.parameters().size()))
+                .column(
+                        "pronargdefaults int2",
+                        stored(routine -> defaults(routine).size(), 0))
                 .column("prorettype oid", either(routine -> routine.result().typeOid(), RoutineViews::resultOid))
                 .column(
                         "proargtypes text",
@@ -119,14 +142,20 @@ final class RoutineViews {
                         "proargmodes text[]",
                         ofParameters(
                                 p -> p.mode() != Mode.IN,
-                                p -> p.mode() == Mode.INOUT ? "b" : p.mode().name().substring(0, 1).toLowerCase(Locale.ROOT)))
+                                p -> p.mode() == Mode.INOUT
+                                        ? "b"
+                                        : p.mode().name().substring(0, 1).toLowerCase(Locale.ROOT)))
                 .column("proargnames text[]", ofParameters(p -> !p.name().isEmpty(), Parameter::name))
-                .column("proargdefaults text", stored(r -> defaults(r).isEmpty() ? null : String.join(", ", defaults(r)), null))
+                .column(
+                        "proargdefaults text",
+                        stored(r -> defaults(r).isEmpty() ? null : String.join(", ", defaults(r)), null))
                 .column("prosrc text", stored(RoutineViews::source, null))
                 .constants("probin text")
                 .column("prosqlbody text", stored(PgRoutines::sqlBody, null))
                 .column("proconfig text[]", stored(RoutineViews::settings, null))
-                .column("proacl text[]", (p, scan) -> p.stored == null ? null : scan.objects().aclItems(ObjectAddress.of(p.stored)))
+                .column(
+                        "proacl text[]",
+                        (p, scan) -> p.stored == null ? null : scan.objects().aclItems(ObjectAddress.of(p.stored)))
                 .key(Key.OID, "oid")
                 .key(Key.NAME, "proname");
     }
@@ -211,7 +240,11 @@ final class RoutineViews {
                 .constants("parameter_style varchar=GENERAL")
                 .yesNo("is_deterministic", routine -> routine.volatility() == RoutineDef.Volatility.IMMUTABLE)
                 .constants("sql_data_access varchar=MODIFIES")
-                .text("is_null_call", routine -> routine.procedure() ? null : routine.attributes().strict() ? "YES" : "NO")
+                .text(
+                        "is_null_call",
+                        routine -> routine.procedure()
+                                ? null
+                                : routine.attributes().strict() ? "YES" : "NO")
                 .text("security_type", routine -> routine.attributes().securityDefiner() ? "DEFINER" : "INVOKER")
                 .key(Key.NAME, "routine_name");
     }
@@ -220,11 +253,14 @@ final class RoutineViews {
         return scan.services().authorizer().owns(ObjectAddress.of(routine));
     }
 
-    private static <T> ViewBuilder<T> addType(ViewBuilder<T> view, String prefix, Function<T, @Nullable Parameter> parameter) {
+    private static <T> ViewBuilder<T> addType(
+            ViewBuilder<T> view, String prefix, Function<T, @Nullable Parameter> parameter) {
         return view.text("data_type", ViewBuilder.optional(parameter, RoutineViews::dataType))
                 .constants("character_maximum_length int4, numeric_precision int4, numeric_scale int4")
                 .text(prefix + "_catalog", ViewBuilder.optional(parameter, found -> Catalog.SQL_NAME))
-                .column(prefix + "_schema name", (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::schema))
+                .column(
+                        prefix + "_schema name",
+                        (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::schema))
                 .column(prefix + "_name name", (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::name));
     }
 
@@ -238,7 +274,8 @@ final class RoutineViews {
                 : value.type().kind().sqlName();
     }
 
-    private static @Nullable String typeName(@Nullable Parameter parameter, ViewBuilder.Scan scan, Function<ObjectName, String> part) {
+    private static @Nullable String typeName(
+            @Nullable Parameter parameter, ViewBuilder.Scan scan, Function<ObjectName, String> part) {
         PgType type = parameter == null ? null : scan.objects().type(parameter.typeOid());
         return type == null ? null : part.apply(type.name());
     }
@@ -247,7 +284,8 @@ final class RoutineViews {
         ViewBuilder<Argument> view = view(
                         "parameters",
                         scan -> scan.visible(RoutineDef.class)
-                                .flatMap(routine -> IntStream.range(0, routine.parameters().size())
+                                .flatMap(routine -> IntStream.range(
+                                                0, routine.parameters().size())
                                         .mapToObj(position -> new Argument(routine, position))))
                 .name("specific", argument -> specificName(argument.routine))
                 .column("ordinal_position int4", argument -> argument.position + 1)
@@ -256,15 +294,23 @@ final class RoutineViews {
                     return (mode.isInput() ? "IN" : "") + (mode.isOutput() ? "OUT" : "");
                 })
                 .constants("is_result varchar=NO, as_locator varchar=NO")
-                .text("parameter_name", a -> a.parameter().name().isEmpty() ? null : a.parameter().name());
+                .text(
+                        "parameter_name",
+                        a -> a.parameter().name().isEmpty()
+                                ? null
+                                : a.parameter().name());
         return addType(view, "udt", Argument::parameter)
                 .column(
                         "parameter_default varchar",
-                        (a, scan) -> owns(a.routine, scan) ? PgExpressions.defaultOf(a.parameter().value()) : null);
+                        (a, scan) -> owns(a.routine, scan)
+                                ? PgExpressions.defaultOf(a.parameter().value())
+                                : null);
     }
 
     private static ViewBuilder<?> privileges() {
-        return view("routine_privileges", scan -> scan.visible(RoutineDef.class).flatMap(routine -> grants(routine, scan)))
+        return view(
+                        "routine_privileges",
+                        scan -> scan.visible(RoutineDef.class).flatMap(routine -> grants(routine, scan)))
                 .column("grantor name", (grant, scan) -> userName(grant.entry.grantor(), scan))
                 .column("grantee name", (grant, scan) -> userName(grant.entry.grantee(), scan))
                 .name("specific", grant -> specificName(grant.routine))
@@ -272,7 +318,9 @@ final class RoutineViews {
                 .constants("privilege_type varchar=EXECUTE")
                 .column(
                         "is_grantable varchar",
-                        (grant, scan) -> grant.entry.grantable() || grant.entry.grantee() == scan.objects().ownerOf(grant.routine)
+                        (grant, scan) -> grant.entry.grantable()
+                                        || grant.entry.grantee()
+                                                == scan.objects().ownerOf(grant.routine)
                                 ? "YES"
                                 : "NO")
                 .key(Key.NAME, "routine_name");
@@ -288,6 +336,8 @@ final class RoutineViews {
     }
 
     private static String userName(long id, ViewBuilder.Scan scan) {
-        return id == UserDef.PUBLIC_ID ? TableInfo.Grant.PUBLIC : scan.catalog().access().nameOf(id);
+        return id == UserDef.PUBLIC_ID
+                ? TableInfo.Grant.PUBLIC
+                : scan.catalog().access().nameOf(id);
     }
 }

@@ -106,6 +106,10 @@ class PrivilegeRulesTest {
             CREATE TYPE n AS (a int)
             ALTER TYPE pair ADD ATTRIBUTE b int
             CREATE SCHEMA n
+            CREATE FUNCTION n() RETURNS int RETURN 1
+            ALTER PROCEDURE p SECURITY DEFINER
+            DROP ROUTINE p
+            CALL p()
             CREATE INDEX ON t (id) ONLINE
             CREATE TRIGGER n BEFORE UPDATE ON t EXECUTE FUNCTION suppress_redundant_updates_trigger()
             ALTER TRIGGER n ON t RENAME TO m
@@ -168,6 +172,7 @@ class PrivilegeRulesTest {
                 CREATE USER eve; CREATE ROLE other; CREATE SEQUENCE s; CREATE TYPE e AS ENUM ('a');
                 CREATE TABLE t (id int PRIMARY KEY, secret text); INSERT INTO t VALUES (1, 'x');
                 CREATE UNIQUE INDEX i ON t (secret); CREATE DOMAIN d AS int; CREATE TYPE pair AS (a int);
+                CREATE PROCEDURE p() BEGIN ATOMIC END; REVOKE ALL ON PROCEDURE p FROM PUBLIC;
                 CREATE VIEW v AS SELECT id FROM t""");
         eve.logIn("eve");
     }

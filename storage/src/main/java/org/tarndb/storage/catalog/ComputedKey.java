@@ -35,13 +35,17 @@ final class ComputedKey {
         for (int i = 0; i < parts.length; i++) {
             String sql = index.columns().get(i).expression();
             if (sql != null) {
-                RowExpression expression = CompilerHolder.COMPILER.compile(table, sql, index.shape().routines());
+                RowExpression expression = CompilerHolder.COMPILER.compile(
+                        table, sql, index.shape().routines());
                 parts[i] = expression;
                 types.add(expression.type());
             }
         }
         String condition = index.shape().predicate();
-        RowExpression predicate = condition == null ? null : CompilerHolder.COMPILER.compile(table, condition, index.shape().routines());
+        RowExpression predicate = condition == null
+                ? null
+                : CompilerHolder.COMPILER.compile(
+                        table, condition, index.shape().routines());
         if (predicate != null && predicate.type().kind() != TypeKind.BOOLEAN) {
             throw new IllegalArgumentException("predicate of index \"" + index.name() + "\" is not boolean");
         }

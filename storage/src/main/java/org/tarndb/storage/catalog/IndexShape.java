@@ -30,7 +30,7 @@ public record IndexShape(
         @Stored(6) List<ObjectAddress> uses,
         @Stored(7) Deferral deferral,
         @Stored(8) boolean primary,
-@Stored(9) List<RoutineDef> routines) {
+        @Stored(9) List<RoutineDef> routines) {
     public IndexShape {
         columns = List.copyOf(columns);
         included = List.copyOf(included);
@@ -79,7 +79,8 @@ public record IndexShape(
     }
 
     public IndexShape withUses(List<ObjectAddress> addresses) {
-        return new IndexShape(columns, unique, nullsDistinct, included, predicate, addresses, deferral, primary, routines);
+        return new IndexShape(
+                columns, unique, nullsDistinct, included, predicate, addresses, deferral, primary, routines);
     }
 
     /** Returns the ordinals of the key parts that are columns, followed by those of the included columns. */
@@ -120,7 +121,8 @@ public record IndexShape(
                 predicate == null ? null : mapper.apply(predicate),
                 uses,
                 deferral,
-                primary, routines);
+                primary,
+                routines);
     }
 
     /** Returns a copy with the column ordinals remapped, as needed after a column is dropped. */
@@ -136,6 +138,7 @@ public record IndexShape(
                 predicate,
                 uses,
                 deferral,
-                primary, routines);
+                primary,
+                routines);
     }
 }

@@ -1,6 +1,5 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.storage.catalog.SchemaObject;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,8 +19,8 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Threads;

@@ -1,6 +1,5 @@
 package org.tarndb.txn.job;
 
-import org.tarndb.storage.catalog.SchemaObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -65,7 +65,8 @@ abstract class Registration {
     List<SchemaObject> expressionObjects() {
         List<SchemaObject> objects = new ArrayList<>();
         if (target() instanceof JobTarget.Index built && built.index().shape().isComputed()) {
-            objects.addAll(TypeDef.usedBy(plannedTable.columns().stream().map(ColumnDef::type).toList()));
+            objects.addAll(TypeDef.usedBy(
+                    plannedTable.columns().stream().map(ColumnDef::type).toList()));
             objects.addAll(built.index().shape().routines());
         }
         return objects;

@@ -81,9 +81,11 @@ public final class TargetTable {
                 Expression node = new SqlParser().parseExpression(Objects.requireNonNull(column.defaultSql()));
                 generated.add(valueOf(
                         i,
-                        context.inStoredSql(Objects.requireNonNull(column.expression()), () -> new ExpressionBinder(
-                                        context, RowScope.of(table, null), "column generation expressions")
-                                .bindItem(node, column))));
+                        context.inStoredSql(
+                                Objects.requireNonNull(column.expression()),
+                                () -> new ExpressionBinder(
+                                                context, RowScope.of(table, null), "column generation expressions")
+                                        .bindItem(node, column))));
             }
         }
         return new RowAssembler(table, generated, checks);

@@ -169,7 +169,8 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
         Query definition = (Query) new SqlParser().parse(view.sql());
         AnalyzedQuery query = environment
                 .context()
-                .inStoredSql(view.query(),
+                .inStoredSql(
+                        view.query(),
                         () -> new QueryAnalyzer(Environment.root(environment.compilation())).analyzeTyped(definition));
         if (view.isSecurityBarrier()) {
             query = AnalyzedQuery.of(

@@ -1,17 +1,13 @@
 package org.tarndb.planner.command.ddl;
 
-import java.util.function.Consumer;
-import org.tarndb.parser.SqlParser;
-import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.RoutineDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.ColumnReference;
@@ -23,12 +19,16 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyPart;
@@ -117,11 +117,13 @@ final class IndexShapeBuilder {
             RowExpressionBinder binder = new RowExpressionBinder(table, description, node);
             binder.coercer().fixLiterals(statement);
             check.accept(binder);
-            sql = ObjectReferences.inRowExpression(node, table, NameResolver.ofTypes(table.columns()), binder.coercer());
+            sql = ObjectReferences.inRowExpression(
+                    node, table, NameResolver.ofTypes(table.columns()), binder.coercer());
         } else {
             sql = ObjectReferences.inRowExpression(node, table, whole.names(), whole.coercer());
             whole.coercer().routines().forEach(routine -> add(routine, sql.text(), node));
-            check.accept(new RowExpressionBinder(table, description, new SqlParser().parseExpression(sql.text()), routines));
+            check.accept(
+                    new RowExpressionBinder(table, description, new SqlParser().parseExpression(sql.text()), routines));
         }
         new RowExpressionService().compile(table, sql.text(), List.copyOf(routines));
         uses.addAll(sql.uses());
@@ -130,7 +132,8 @@ final class IndexShapeBuilder {
 
     /** Adds a function to the index. Its copy cannot follow changes to a type, so it must not use any. */
     private void add(RoutineDef routine, String sql, Node node) {
-        if (routine.parametersAndResult().anyMatch(parameter -> !parameter.value().typeAddresses().isEmpty())) {
+        if (routine.parametersAndResult()
+                .anyMatch(parameter -> !parameter.value().typeAddresses().isEmpty())) {
             throw StatementErrors.unsupported("a function of user-defined types in an index", node);
         }
         if (routine.name().isTemporary() && !table.name().isTemporary()) {
@@ -139,7 +142,8 @@ final class IndexShapeBuilder {
         // The optimizer identifies the expressions of a table by their text.
         if (table.indexes().stream()
                 .map(IndexDef::shape)
-                .anyMatch(other -> other.expressions().contains(sql) && !other.uses().contains(ObjectAddress.of(routine)))) {
+                .anyMatch(other ->
+                        other.expressions().contains(sql) && !other.uses().contains(ObjectAddress.of(routine)))) {
             throw StatementErrors.unsupported("indexing one expression with different overloads", node);
         }
         if (!routines.contains(routine)) {

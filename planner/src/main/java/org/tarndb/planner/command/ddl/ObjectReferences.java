@@ -1,9 +1,8 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import org.tarndb.storage.type.SqlType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,6 +34,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A rewriter that collects the objects that expressions refer to, and writes their names with the schema. Stored

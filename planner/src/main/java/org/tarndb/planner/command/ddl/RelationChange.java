@@ -1,13 +1,13 @@
 package org.tarndb.planner.command.ddl;
 
-import java.util.stream.IntStream;
-import org.tarndb.parser.ast.QualifiedName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -52,12 +52,15 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
         boolean changesNames = IntStream.range(0, after.columns().size()).anyMatch(i -> {
             String column = after.columns().get(i).name();
             int old = before.ordinalOfNumber(after.columnNumber(i));
-            return old < 0 ? isMentioned(column) : !before.columns().get(old).name().equals(column);
+            return old < 0
+                    ? isMentioned(column)
+                    : !before.columns().get(old).name().equals(column);
         });
         if (changesNames || !before.name().name().equals(after.name().name())) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "cannot change the names of " + before.describe() + " because a routine modifies it in BEGIN ATOMIC")
+                            "cannot change the names of " + before.describe()
+                                    + " because a routine modifies it in BEGIN ATOMIC")
                     .withHint("Drop the routine first, and create it again afterward.");
         }
         return ObjectReferences.qualified(after.name());

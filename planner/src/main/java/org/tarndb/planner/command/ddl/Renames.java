@@ -1,17 +1,17 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.parser.ast.statement.ObjectType;
-import org.tarndb.storage.catalog.RoutineDef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -78,7 +78,13 @@ record Renames(DdlContext ddl) {
             if (user instanceof RoutineDef routine && routine.body().uses().contains(ObjectAddress.of(before))) {
                 ddl.schema().lock(routine);
                 new RoutineHandler(ObjectType.ROUTINE)
-                        .rewrite(ddl, routine, new RelationChange(before, ddl.current(before), routine.body().text()));
+                        .rewrite(
+                                ddl,
+                                routine,
+                                new RelationChange(
+                                        before,
+                                        ddl.current(before),
+                                        routine.body().text()));
             }
         }
     }

@@ -1,14 +1,9 @@
 package org.tarndb.planner.command.ddl;
 
-import java.util.Collections;
-import org.tarndb.parser.Identifiers;
-import org.tarndb.storage.catalog.Dependency;
-import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.error.TarnException;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +13,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
@@ -42,11 +38,15 @@ import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Attributes;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -119,10 +119,12 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
         if (ddl.names().catalog().schemas().contains(name.schema())) {
             List<SchemaObject> users = ddl.catalog().usersOf(ObjectAddress.of(routine));
             for (RoutineDef other : ddl.catalog().routines(routine.name())) {
-                if (other.id() != routine.id() && !Collections.disjoint(users, ddl.catalog().usersOf(ObjectAddress.of(other)))) {
+                if (other.id() != routine.id()
+                        && !Collections.disjoint(users, ddl.catalog().usersOf(ObjectAddress.of(other)))) {
                     throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "cannot rename " + routine.describe() + " because an object uses both it and " + other.describe());
+                            "cannot rename " + routine.describe() + " because an object uses both it and "
+                                    + other.describe());
                 }
             }
         }
@@ -132,7 +134,8 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
                 List<String> parts = column.texts();
                 boolean isArgument = parts.size() == 2
                         && parts.get(0).equals(routine.name().name())
-                        && routine.inputs().stream().anyMatch(input -> input.name().equals(parts.get(1)));
+                        && routine.inputs().stream()
+                                .anyMatch(input -> input.name().equals(parts.get(1)));
                 return isArgument ? Identifiers.qualified(List.of(name.name(), parts.get(1))) : column;
             }
         });

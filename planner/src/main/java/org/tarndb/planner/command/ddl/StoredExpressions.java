@@ -76,8 +76,9 @@ final class StoredExpressions {
             if (column == TRIGGER_CONDITION) {
                 TriggerConditions.bind(expression, table, context);
             } else {
-                context.inStoredSql(() ->
-                    column < 0 ? binder.bind(expression) : binder.bindAssigned(expression, table.columns().get(column)));
+                context.inStoredSql(() -> column < 0
+                        ? binder.bind(expression)
+                        : binder.bindAssigned(expression, table.columns().get(column)));
             }
             return rewriters.of(context.coercer(), expression, column);
         });
@@ -126,14 +127,20 @@ final class StoredExpressions {
         try {
             for (IndexColumn part : index.columns()) {
                 if (part.expression() != null) {
-                    new RowExpressionService().compile(changed, part.expression(), index.shape().routines());
+                    new RowExpressionService()
+                            .compile(changed, part.expression(), index.shape().routines());
                 }
             }
             String predicate = index.shape().predicate();
             if (predicate != null) {
-                new RowExpressionBinder(changed, "index predicate", new SqlParser().parseExpression(predicate), index.shape().routines())
+                new RowExpressionBinder(
+                                changed,
+                                "index predicate",
+                                new SqlParser().parseExpression(predicate),
+                                index.shape().routines())
                         .bindCondition();
-                new RowExpressionService().compile(changed, predicate, index.shape().routines());
+                new RowExpressionService()
+                        .compile(changed, predicate, index.shape().routines());
             }
         } catch (TarnException e) {
             throw e.wrap(

@@ -1,9 +1,5 @@
 package org.tarndb.planner.function.builtin;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.tarndb.planner.catalog.PgRoutines;
-import org.tarndb.storage.catalog.RoutineDef;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -11,6 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.api.FunctionInfo;
@@ -18,6 +16,7 @@ import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
@@ -25,6 +24,7 @@ import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -189,31 +189,39 @@ final class ObjectFunctions implements FunctionLibrary {
                 a -> routine(a)
                         .map(routine -> PgRoutines.result(routine, names(a)::printType))
                         .or(() -> function(a).map(PgFunctions::printResult)));
+        lookup(d, "pg_get_function_arguments(oid) -> text", "Parameters of a function.", a -> arguments(a, true));
         lookup(
                 d,
-                "pg_get_function_arguments(oid) -> text",
-                "Parameters of a function.",
-                a -> arguments(a, true));
-        lookup(d, "pg_get_function_identity_arguments(oid) -> text", "The same without defaults.", a -> arguments(a, false));
+                "pg_get_function_identity_arguments(oid) -> text",
+                "The same without defaults.",
+                a -> arguments(a, false));
         lookup(
                 d,
                 "pg_get_function_arg_default(oid, position integer) -> text",
                 "Default of a parameter.",
                 a -> routine(a)
-                        .filter(routine -> a.integer(1) >= 1 && a.integer(1) <= routine.parameters().size())
-                        .map(routine -> PgExpressions.defaultOf(routine.parameters().get((int) a.integer(1) - 1).value())));
+                        .filter(routine -> a.integer(1) >= 1
+                                && a.integer(1) <= routine.parameters().size())
+                        .map(routine -> PgExpressions.defaultOf(
+                                routine.parameters().get((int) a.integer(1) - 1).value())));
         lookup(
                 d,
                 "pg_get_functiondef(oid) -> text",
                 "Statement that creates a stored function or procedure.",
                 a -> routine(a).map(routine -> PgRoutines.definition(routine, true, names(a)::printType)));
-        lookup(d, "pg_get_function_sqlbody(oid) -> text", "Unquoted body of a routine.", a -> routine(a).map(PgRoutines::sqlBody));
+        lookup(
+                d,
+                "pg_get_function_sqlbody(oid) -> text",
+                "Unquoted body of a routine.",
+                a -> routine(a).map(PgRoutines::sqlBody));
         d.scalar(
                         "oidvectortypes(text) -> text",
                         "Names of the types in `proargtypes`.",
                         a -> Stream.of(a.text(0).split(" ", -1))
                                 .filter(oid -> !oid.isEmpty())
-                                .map(oid -> new OidCasts(OidAlias.REGTYPE, names(a)).require(oid).name())
+                                .map(oid -> new OidCasts(OidAlias.REGTYPE, names(a))
+                                        .require(oid)
+                                        .name())
                                 .collect(Collectors.joining(", ")))
                 .stable();
     }

@@ -2,22 +2,22 @@ package org.tarndb.planner.function.builtin;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.RoutineDef;
-import org.tarndb.storage.type.TypeOids;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgType;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
+import org.tarndb.storage.type.TypeOids;
 
 /** The conversions of names and OIDs to the OID alias types. */
 record OidCasts(OidAlias alias, PgNames names) {
@@ -32,7 +32,8 @@ record OidCasts(OidAlias alias, PgNames names) {
             case REGROLE -> undefined(ErrorCode.UNDEFINED_OBJECT, "role", value);
             case REGPROC, REGPROCEDURE ->
                 alias == OidAlias.REGPROC && names.findRoutines((String) value).size() > 1
-                        ? new TarnException(ErrorCode.AMBIGUOUS_FUNCTION, "more than one function named \"" + value + "\"")
+                        ? new TarnException(
+                                ErrorCode.AMBIGUOUS_FUNCTION, "more than one function named \"" + value + "\"")
                         : undefined(ErrorCode.UNDEFINED_FUNCTION, "function", value);
         });
     }
@@ -76,17 +77,23 @@ record OidCasts(OidAlias alias, PgNames names) {
 
     static boolean isBuiltInSignature(String text, PgNames names) {
         Matcher signature = SIGNATURE.matcher(text.strip());
-        return signature.matches() && names.findRoutines(signature.group(1)).isEmpty() && builtIn(signature.group(1)).isPresent();
+        return signature.matches()
+                && names.findRoutines(signature.group(1)).isEmpty()
+                && builtIn(signature.group(1)).isPresent();
     }
 
     private Optional<Long> routineOf(String text) {
         Matcher signature = SIGNATURE.matcher(text.strip());
         if (!signature.matches()) {
-            throw new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "expected a name and a list of types: \"" + text + "\"");
+            throw new TarnException(
+                    ErrorCode.INVALID_TEXT_REPRESENTATION, "expected a name and a list of types: \"" + text + "\"");
         }
         List<Long> types = new ArrayList<>();
-        for (String type : signature.group(2).isBlank() ? new String[0] : signature.group(2).split(",(?![^(]*\\))", -1)) {
-            types.add(new OidCasts(OidAlias.REGTYPE, names).require(type.strip()).oid());
+        for (String type : signature.group(2).isBlank()
+                ? new String[0]
+                : signature.group(2).split(",(?![^(]*\\))", -1)) {
+            types.add(
+                    new OidCasts(OidAlias.REGTYPE, names).require(type.strip()).oid());
         }
         if (isBuiltInSignature(text, names)) {
             throw unsupportedSignature();
@@ -106,7 +113,8 @@ record OidCasts(OidAlias alias, PgNames names) {
         RoutineDef routine = objects.routine(oid);
         if (routine != null && alias == OidAlias.REGPROC) {
             String name = Identifiers.quote(routine.name().name());
-            return Optional.of(names.findRoutines(name).equals(List.of(routine)) ? name : PgNames.qualified(routine.name()));
+            return Optional.of(
+                    names.findRoutines(name).equals(List.of(routine)) ? name : PgNames.qualified(routine.name()));
         }
         if (routine != null && alias == OidAlias.REGPROCEDURE) {
             return Optional.of(names.printSignature(routine));

@@ -1,8 +1,5 @@
 package org.tarndb.planner.function.builtin;
 
-import org.tarndb.planner.catalog.PgNames;
-import org.tarndb.storage.catalog.RoutineDef;
-import org.tarndb.storage.type.OidAlias;
 import static org.tarndb.planner.function.builtin.ObjectFunctions.lookup;
 import static org.tarndb.planner.function.builtin.ObjectFunctions.objects;
 
@@ -12,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
@@ -21,9 +19,11 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.OidAlias;
 
 /** The functions that test privileges. Their arguments are an optional user, an object and a list of privileges. */
 final class PrivilegeFunctions implements FunctionLibrary {

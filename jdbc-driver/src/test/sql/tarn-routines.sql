@@ -1,0 +1,61 @@
+-- Uses of stored functions that PostgreSQL accepts, but that could make an index or a stored call inconsistent.
+CREATE TABLE t (id int PRIMARY KEY, s text, at timestamptz);
+INSERT INTO t VALUES (1, 'A', '2020-01-01 00:00+00');
+--> COUNT 1
+CREATE TYPE mood AS ENUM ('sad');
+CREATE FUNCTION reads(n int) RETURNS bigint IMMUTABLE RETURN (SELECT count(*) FROM t);
+CREATE FUNCTION draws(n int) RETURNS float8 IMMUTABLE RETURN n + random();
+CREATE FUNCTION prints(at timestamptz) RETURNS text IMMUTABLE RETURN at::text;
+CREATE FUNCTION wraps(n int) RETURNS float8 IMMUTABLE RETURN public.draws(n) + 1;
+CREATE FUNCTION feels(n int) RETURNS mood IMMUTABLE RETURN 'sad'::mood;
+CREATE FUNCTION loops(n int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT public.loops(n)';
+CREATE INDEX ON t (reads(id));
+--> ERROR 0A000
+CREATE INDEX ON t (draws(id));
+--> ERROR 0A000
+CREATE INDEX ON t (prints(at));
+--> ERROR 0A000
+CREATE INDEX ON t (id) WHERE wraps(id) > 1;
+--> ERROR 0A000
+CREATE INDEX ON t (feels(id));
+--> ERROR 0A000
+CREATE INDEX ON t (loops(id));
+--> ERROR 0A000
+
+-- An index also protects the functions that it calls indirectly, and ignores later overloads.
+CREATE FUNCTION fold(s anyelement) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT lower(s)';
+CREATE FUNCTION key(s text) RETURNS text IMMUTABLE LANGUAGE sql AS $$ SELECT public.fold(s) || '.' $$;
+CREATE UNIQUE INDEX by_key ON t (key(s)) ONLINE;
+CREATE OR REPLACE FUNCTION fold(s anyelement) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT upper(s)';
+--> ERROR 0A000
+ALTER FUNCTION key STRICT;
+--> ERROR 0A000
+ALTER FUNCTION fold RENAME TO other;
+--> ERROR 0A000
+DROP FUNCTION fold;
+--> ERROR 2BP01
+CREATE FUNCTION fold(s text) RETURNS text IMMUTABLE RETURN s;
+-- @reopen
+INSERT INTO t VALUES (2, 'a');
+--> ERROR 23505
+SELECT id FROM t WHERE key(s) = 'A.';
+--> 1
+
+-- A job has no session, so it cannot call a function.
+ALTER TABLE t ADD CHECK (reads(id) > 0) ONLINE;
+--> ERROR 0A000
+ALTER TABLE t ALTER s TYPE text USING key(s) ONLINE;
+--> ERROR 0A000
+
+CREATE FUNCTION reads(n text) RETURNS int RETURN 0;
+CREATE VIEW both_reads AS SELECT reads(1) AS a, reads('x') AS b;
+ALTER FUNCTION reads(text) RENAME TO other;
+--> ERROR 0A000
+CREATE PROCEDURE fill(note text) BEGIN ATOMIC UPDATE t SET s = note; END;
+ALTER TABLE t ADD note text;
+--> ERROR 0A000
+ALTER TABLE t RENAME s TO renamed;
+--> ERROR 0A000
+CREATE FUNCTION anything() RETURNS record LANGUAGE sql AS 'SELECT 1, 2';
+SELECT anything();
+--> ERROR 0A000

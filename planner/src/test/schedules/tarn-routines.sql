@@ -1,0 +1,53 @@
+-- A signature is locked until its creator ends.
+a: BEGIN; CREATE FUNCTION f(int) RETURNS int RETURN 1
+b: CREATE OR REPLACE FUNCTION f(int) RETURNS int RETURN 2
+--> b waits
+a: COMMIT
+--> b: 0
+a: SELECT f(0), count(*) FROM pg_proc WHERE proname = 'f'
+--> a: [[2, 1]]
+
+-- A function cannot be dropped or changed while another transaction adds an object that uses it.
+a: CREATE TABLE t (n int); CREATE FUNCTION f(n int) RETURNS int IMMUTABLE RETURN n; CREATE FUNCTION g() RETURNS int RETURN 1
+a: BEGIN; CREATE INDEX ON t (f(n)); CREATE VIEW v AS SELECT g()
+b: CREATE OR REPLACE FUNCTION f(n int) RETURNS int IMMUTABLE RETURN -n
+--> b waits
+c: DROP FUNCTION g
+--> c waits
+a: COMMIT
+--> b: error 0A000
+--> c: error 2BP01
+
+-- An index uses the body that is current when it gets its lock, and an online build does not wait.
+a: CREATE TABLE t (n int); CREATE FUNCTION f(n int) RETURNS int IMMUTABLE RETURN n
+a: BEGIN; CREATE OR REPLACE FUNCTION f(n int) RETURNS int IMMUTABLE RETURN abs(n)
+b: CREATE UNIQUE INDEX ON t (f(n))
+--> b waits
+c: CREATE INDEX other ON t (f(n)) ONLINE
+--> c: error 55006
+a: COMMIT
+--> b: 0
+a: INSERT INTO t VALUES (1), (-1)
+--> a: error 23505
+
+-- A body that an old read snapshot still sees runs as its own owner, even after the function has changed hands.
+a: CREATE USER u; CREATE FUNCTION f() RETURNS text SECURITY DEFINER RETURN current_user; ALTER FUNCTION f OWNER TO u
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT f()
+--> b: [[u]]
+a: ALTER FUNCTION f OWNER TO CURRENT_USER; CREATE OR REPLACE FUNCTION f() RETURNS text SECURITY DEFINER RETURN 'new'
+b: SELECT f()
+--> b: [[u]]
+a: DROP FUNCTION f
+b: SELECT f()
+--> b: [[u]]
+
+-- A statement that waits for a row inside a function continues with the new version.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0)
+--> a: 1
+a: CREATE FUNCTION bump() RETURNS int LANGUAGE sql AS 'UPDATE t SET n = n + 1 RETURNING n'
+a: BEGIN; SELECT bump()
+--> a: [[1]]
+b: SELECT bump()
+--> b waits
+a: COMMIT
+--> b: [[2]]
