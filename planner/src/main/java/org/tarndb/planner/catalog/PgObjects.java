@@ -252,6 +252,9 @@ public final class PgObjects {
      * @param start the lower end, which need not be in the range
      */
     public Selection withNames(String start, Predicate<String> inRange) {
+        if (start.isEmpty()) { // The pattern starts with a wildcard.
+            return all();
+        }
         NavigableMap<String, List<SchemaObject>> sorted = objectsByName;
         if (sorted == null) {
             sorted = new TreeMap<>(SqlType.NAME::compare);
