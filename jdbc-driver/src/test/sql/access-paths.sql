@@ -194,3 +194,16 @@ SELECT count(*) FROM c JOIN wide w ON w.id = abs(c.a)
 
 WITH c AS (SELECT 1 / (id - 7) AS x FROM wide) SELECT count(*) FROM wide WHERE id > 0 OR id IN (SELECT x FROM c);
 --> 300
+
+-- No row needs the subquery, which would fail.
+SELECT count(*) FROM wide WHERE id > 0 OR b = (SELECT id FROM wide);
+--> 300
+
+SELECT count(*) FROM wide WHERE id > 0 OR id = (SELECT id FROM wide);
+--> 300
+
+SELECT count(*) FROM wide WHERE id > 0 OR b IN (SELECT id FROM wide WHERE a = (SELECT b FROM wide));
+--> 300
+
+SELECT count(*) FROM wide WHERE id > 0 OR b IN (SELECT generate_series(1, 2, 0));
+--> 300

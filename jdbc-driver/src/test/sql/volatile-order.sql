@@ -296,3 +296,18 @@ FETCH 1 FROM lazy;
 COMMIT;
 SELECT currval('s');
 --> 5
+
+-- A setting takes effect within the statement that changes it.
+SET TIME ZONE 'UTC';
+
+SELECT timestamp '2020-01-01'::timestamptz::text, set_config('timezone', 'America/New_York', false),
+    timestamp '2020-01-01'::timestamptz::text, (SELECT timestamptz '2020-01-01 00:00+00'::date);
+--> 2020-01-01 00:00:00+00|America/New_York|2020-01-01 00:00:00-05|2019-12-31
+
+SELECT set_config('timezone', zone, false), timestamptz '2020-01-01 00:00+00'::text
+    FROM (VALUES ('UTC'), ('Asia/Tokyo')) v (zone);
+--> Asia/Tokyo|2020-01-01 09:00:00+09
+--> UTC|2020-01-01 00:00:00+00
+
+SELECT set_config('search_path', 'pg_catalog', false), current_schema();
+--> pg_catalog|pg_catalog

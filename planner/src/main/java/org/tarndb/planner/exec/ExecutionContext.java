@@ -36,7 +36,7 @@ public final class ExecutionContext implements PooledContext {
     private final Cancellation cancellation;
     private final Instant statementTime;
     private final QueryMemory memory;
-    private final SessionInfo session;
+    private final Supplier<SessionInfo> session;
     private final Entropy entropy;
     private final VersionResolver versions;
     private final Bindings bindings;
@@ -65,7 +65,7 @@ public final class ExecutionContext implements PooledContext {
             Cancellation cancellation,
             Instant statementTime,
             QueryMemory memory,
-            SessionInfo session,
+            Supplier<SessionInfo> session,
             Entropy entropy,
             VersionResolver versions) {
         this.view = view;
@@ -195,7 +195,7 @@ public final class ExecutionContext implements PooledContext {
 
     @Override
     public SessionInfo session() {
-        return session;
+        return session.get();
     }
 
     @Override

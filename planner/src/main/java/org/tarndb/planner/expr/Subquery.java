@@ -22,10 +22,24 @@ public record Subquery(Body body, List<Expr> children, SqlType type, Volatility 
 
         /** Returns whether the query also depends on outer rows through a common table expression. */
         boolean hasHiddenInputs();
+
+        /** Returns whether the data can cause an error, as a second row does in a scalar subquery. */
+        boolean canFail();
     }
 
     public Subquery {
         children = List.copyOf(children);
+    }
+
+    /**
+     * Returns whether an operand of an OR, other than the first, has a subquery that can fail. An index search or a join
+     * would run that subquery even if the earlier operands accept all rows.
+     */
+    public static boolean canFailAfterFirst(List<Expr> operands) {
+        return operands.stream()
+                .skip(1)
+                .anyMatch(operand ->
+                        Exprs.contains(operand, part -> part instanceof Subquery query && query.body.canFail()));
     }
 
     @Override

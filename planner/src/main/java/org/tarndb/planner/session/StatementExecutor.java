@@ -279,6 +279,7 @@ final class StatementExecutor {
             result = completed;
         } finally {
             running = outer;
+            context.freezeSession();
             if (caller == null) {
                 endOutermost(result != null);
             }
@@ -620,7 +621,7 @@ final class StatementExecutor {
     }
 
     StatementContext newContext(Parameters parameters, Cancellation cancellation) {
-        return new StatementContext(host, settings.info(), parameters, cancellation, externalAccess());
+        return new StatementContext(host, settings::info, parameters, cancellation, externalAccess());
     }
 
     private ExternalAccess externalAccess() {

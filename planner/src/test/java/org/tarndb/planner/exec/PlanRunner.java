@@ -83,7 +83,7 @@ public final class PlanRunner {
                 cancellation,
                 Instant.EPOCH,
                 memory.newQuery(),
-                new SessionInfo("USER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
+                () -> new SessionInfo("USER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
                 new Random(1)::nextLong,
                 CURRENT);
     }

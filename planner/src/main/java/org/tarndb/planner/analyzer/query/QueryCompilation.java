@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.prepare.RelOptTableImpl;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.schema.Table;
 import org.jspecify.annotations.Nullable;
@@ -256,7 +257,7 @@ public final class QueryCompilation implements QueryPlanner {
         ConstantConditions constants = new ConstantConditions(sources.guards());
         RelNode rel = rules.apply(constants.apply(inline(query)));
         // A condition that has moved into a branch of a union may now compare constants.
-        RelNode decided = Rels.hasUnion(rel) ? constants.apply(rel) : rel;
+        RelNode decided = Rels.hasNode(rel, Union.class) ? constants.apply(rel) : rel;
         RelNode simplified = JoinDisjunctions.apply(OuterJoins.reduce(Decorrelator.unnestExists(decided)));
         rel = simplified == rel ? rel : rules.apply(simplified);
         rel = new JoinOrder(new RowEstimator(statistics), cancellation).apply(rel);

@@ -21,10 +21,13 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RowScope;
@@ -50,6 +53,7 @@ import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
@@ -165,7 +169,7 @@ final class Subqueries {
         // Copying an input that has been copied before could make the query grow exponentially.
         if (!(conjunct instanceof Logical or)
                 || or.operands().size() > MAX_BRANCHES
-                || Rels.hasUnion(input)
+                || Rels.hasNode(input, Union.class)
                 || !canSplit(input, or)) {
             return null;
         }
@@ -193,10 +197,7 @@ final class Subqueries {
         boolean copiesAgree = Rels.isRepeatable(input)
                 && !compilation.anyQuery(input, Rels::dependsOnInputOrder)
                 && !anySubquery(operands.subList(0, operands.size() - 1), Rels::dependsOnInputOrder);
-        // A join may run its subquery even if the earlier operands accept all rows.
-        return copiesAgree
-                && !Exprs.isVolatile(or)
-                && !anySubquery(operands.subList(1, operands.size()), Rels::canFailForSomeRows);
+        return copiesAgree && !Exprs.isVolatile(or) && !Subquery.canFailAfterFirst(operands);
     }
 
     private boolean anySubquery(List<Expr> exprs, Predicate<RelNode> test) {
@@ -320,7 +321,13 @@ final class Subqueries {
         Expr match = Exprs.replaceColumns(definition.test, column -> inputs.get(column.index()));
         tests.addAll(List.of(match, shift(match, id, count)));
         SubqueryRunner both = new SubqueryRunner(
-                Kind.EXISTS, new SubPlan("recheck"), id, values.size(), runner.hasHiddenInputs(), null);
+                Kind.EXISTS,
+                new SubPlan("recheck"),
+                id,
+                values.size(),
+                runner.hasHiddenInputs(),
+                runner.canFail(),
+                null);
         RelNode matches = Rels.project(filter(rows, Logical.and(tests)), List.of());
         definitions.put(both, new Definition(both, matches, Literal.TRUE, new AnalyzedQuery(matches, List.of())));
         return new Subquery(both, values, SqlType.BOOLEAN, subquery.volatility());
@@ -384,6 +391,11 @@ final class Subqueries {
 
     private static boolean isConstant(Expr operand) {
         return operand instanceof Literal || operand instanceof ParameterRef;
+    }
+
+    /** Also counts the operators that Calcite cannot look into, such as table functions. */
+    private static boolean canFail(RelNode rel) {
+        return Rels.canFailForSomeRows(rel) || Rels.hasNode(rel, OperatorRel.class);
     }
 
     private static boolean isJoinable(Subquery subquery) {
@@ -496,6 +508,8 @@ final class Subqueries {
                     outer.id(),
                     outer.values().size(),
                     outer.hasHiddenInputs(),
+                    (kind == Kind.SCALAR && !ColumnFacts.isUnique(rel, ImmutableBitSet.of()))
+                            || compilation.anyQuery(rel, Subqueries::canFail),
                     kind == Kind.ANY ? new AnyMatcher(test, Exprs.types(operands)) : null);
             definitions.put(runner, new Definition(runner, rel, test, query));
             // An uncorrelated subquery runs once, so its value is stable even if it calls volatile functions.

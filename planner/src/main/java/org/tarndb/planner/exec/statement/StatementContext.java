@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
@@ -57,7 +58,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
             Function<StatementContext, NestedStatements> nesting) {}
 
     private final Host host;
-    private final SessionInfo session;
+    private Supplier<SessionInfo> session;
     private final Parameters parameters;
     private final Cancellation cancellation;
     private final ExternalAccess externalAccess;
@@ -80,7 +81,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     public StatementContext(
             Host host,
-            SessionInfo session,
+            Supplier<SessionInfo> session,
             Parameters parameters,
             Cancellation cancellation,
             ExternalAccess externalAccess) {
@@ -112,7 +113,13 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     @Override
     public SessionInfo session() {
-        return session;
+        return session.get();
+    }
+
+    /** Stops following the session's settings, so that later statements do not affect the rows that are still unread. */
+    public void freezeSession() {
+        SessionInfo last = session.get();
+        session = () -> last;
     }
 
     /** Returns the statement timestamp, which is fixed by the first call. */
@@ -180,7 +187,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     /** Creates an operator context. */
     public ExecutionContext execution(ReadView view) {
         ExecutionContext execution = new ExecutionContext(
-                view, parameters, cancellation, statementTime(), memory(), session, env().entropy(), this);
+                view, parameters, cancellation, statementTime(), memory(), this::session, env().entropy(), this);
         execution.setProfile(profile);
         execution.setReadListener(host.readListener);
         return execution;
@@ -290,7 +297,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     public SnapshotTable tableSnapshot(SnapshotSource source) {
         OpenSnapshots open = snapshots;
         if (open == null) {
-            open = new OpenSnapshots(snapshotCall(), session.zone());
+            open = new OpenSnapshots(snapshotCall(), session().zone());
             snapshots = open;
         }
         return open.table(source);

@@ -33,6 +33,7 @@ public record SubqueryRunner(
         int correlationId,
         int outerValues,
         boolean hasHiddenInputs,
+        boolean canFail,
         @Nullable AnyMatcher matcher)
         implements Subquery.Body {
 

@@ -20,6 +20,7 @@ import org.tarndb.planner.expr.KeyLimit;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.Sargable.Interval;
@@ -80,7 +81,9 @@ final class SargableMatcher {
             sargable = inList(in);
         } else if (condition instanceof AnyElement any && any.isEquality()) {
             sargable = anyElement(any);
-        } else if (condition instanceof Logical or && or.kind() == Logical.Kind.OR) {
+        } else if (condition instanceof Logical or
+                && or.kind() == Logical.Kind.OR
+                && !Subquery.canFailAfterFirst(or.operands())) {
             sargable = union(or.operands(), this::ofConjunction);
         }
         return sargable != null ? sargable : booleanTerm(condition, Literal.TRUE);

@@ -13,6 +13,7 @@ import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.Subquery;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -82,6 +83,7 @@ public final class ScanConditions {
         return condition instanceof Logical or
                         && or.kind() == Logical.Kind.OR
                         && !Exprs.isVolatile(or)
+                        && !Subquery.canFailAfterFirst(or.operands())
                         && or.operands().stream()
                                 .flatMap(operand -> Exprs.conjuncts(operand).stream())
                                 .allMatch(Exprs::usesColumns)
@@ -219,7 +221,8 @@ public final class ScanConditions {
             if (part + 1 < key.size()
                     && condition.expr instanceof Logical or
                     && or.kind() == Logical.Kind.OR
-                    && or.operands().size() == 2) {
+                    && or.operands().size() == 2
+                    && !Subquery.canFailAfterFirst(or.operands())) {
                 Sargable strict = Sargable.of(or.operands().get(0), terms);
                 Sargable tie = strict == null || strict.term() != key.get(part) ? null : strict.excludedEnd();
                 ScanConditions rest = of(Exprs.conjuncts(or.operands().get(1)), terms);

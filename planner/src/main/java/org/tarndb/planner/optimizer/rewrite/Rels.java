@@ -22,7 +22,6 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.RelFactories;
 import org.apache.calcite.rel.core.TableScan;
-import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
@@ -313,7 +312,10 @@ public final class Rels {
 
     /** Returns whether an expression in a relation might raise an error for some rows but not for others. */
     public static boolean canFailForSomeRows(RelNode rel) {
-        return contains(rel, node -> nodeCanFail(node) && Exprs.usesColumns(node));
+        return contains(
+                rel,
+                node -> (nodeCanFail(node) && Exprs.usesColumns(node))
+                        || (node instanceof Subquery subquery && subquery.body().canFail()));
     }
 
     static boolean nodeCanFail(Expr node) {
@@ -350,8 +352,8 @@ public final class Rels {
                 || rel.getInputs().stream().anyMatch(input -> contains(input, test));
     }
 
-    public static boolean hasUnion(RelNode rel) {
-        return rel instanceof Union || rel.getInputs().stream().anyMatch(Rels::hasUnion);
+    public static boolean hasNode(RelNode rel, Class<? extends RelNode> type) {
+        return type.isInstance(rel) || rel.getInputs().stream().anyMatch(input -> hasNode(input, type));
     }
 
     /** Returns whether a relation is an aggregation without GROUP BY, which produces exactly one row. */

@@ -127,7 +127,7 @@ final class PlannerFixture implements AutoCloseable {
                 Cancellation.never(),
                 Instant.parse("2024-02-29T12:00:00Z"),
                 memory.newQuery(),
-                new SessionInfo("TESTER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
+                () -> new SessionInfo("TESTER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
                 Entropy.system(),
                 PlanRunner.CURRENT);
         context.setReadListener(count -> rowsRead += count);
