@@ -317,9 +317,27 @@ class LsmEngineTest {
         return metric("lsm.reads") - before;
     }
 
-    @Test
-    void damagedLargeValueAffectsOnlyItself() throws SQLException {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE doc SET title = 'new'",
+                "UPDATE doc SET body = '' WHERE n = 0",
+                "DELETE FROM doc WHERE n = 0"
+            })
+    void salvageReplaysChangesToRowsWithLostValues(String change) throws SQLException {
         loadDocuments("lsm");
+        run("CREATE INDEX ON doc (md5(body))", "CHECKPOINT", change, "INSERT INTO t VALUES (1, 1)");
+        damageFirstDocument();
+        SimulatedFileSystem image = files.kill();
+        Path target = DIRECTORY.resolveSibling("salvaged");
+        Salvage.Report report = Salvage.run(image.env(1), DIRECTORY, target);
+        assertEquals(List.of(), report.losses());
+        assertEquals(database.confirmedVersion().csn(), report.point().csn());
+        assertEquals(change.contains("title") ? 1 : 0, report.ranges().size());
+        assertEquals(List.of(), DirectoryCheck.run(image.env(2), target).problems());
+    }
+
+    private void damageFirstDocument() {
         Path run = NamedStore.allOf(database.confirmedVersion()).stream()
                 .filter(named -> named.column() != null)
                 .flatMap(named -> named.store().runs().stream())
@@ -329,7 +347,12 @@ class LsmEngineTest {
         byte[] bytes = files.contents(run);
         bytes[DOCUMENT_BYTES / 2] ^= 1;
         files.setContents(run, bytes);
+    }
 
+    @Test
+    void damagedLargeValueAffectsOnlyItself() throws SQLException {
+        loadDocuments("lsm");
+        damageFirstDocument();
         assertEquals(
                 "XX001",
                 assertThrows(SQLException.class, () -> column("SELECT body FROM doc"))

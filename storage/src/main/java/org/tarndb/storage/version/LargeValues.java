@@ -109,16 +109,38 @@ public final class LargeValues {
         return row == null ? null : attach(index, row);
     }
 
+    /** Works like {@link #attachIfPresent}, but returns null if this version lacks one of the values. */
+    public byte @Nullable [] attachUnlessLost(IndexEntries index, byte @Nullable [] row) {
+        if (row == null || !LargeValue.isReferencedBy(row)) {
+            return row;
+        }
+        List<LargeValue> loaded = new ArrayList<>();
+        for (LargeValue value : unattached(index.table(), row, index::reads)) {
+            LargeValue found = find(value);
+            if (found == null) {
+                return null;
+            }
+            loaded.add(found);
+        }
+        return LargeValue.attachAll(row, loaded);
+    }
+
     /** Attaches the values of the selected columns, which a function loads. */
     public static byte[] attach(TableDef table, byte[] row, IntPredicate ordinals, UnaryOperator<LargeValue> loader) {
-        List<LargeValue> loaded = new ArrayList<>();
+        List<LargeValue> values = unattached(table, row, ordinals);
+        values.replaceAll(loader);
+        return LargeValue.attachAll(row, values);
+    }
+
+    private static List<LargeValue> unattached(TableDef table, byte[] row, IntPredicate ordinals) {
+        List<LargeValue> values = new ArrayList<>();
         for (int i = 0; i < table.columns().size() && table.layout().canRead(row); i++) {
             LargeValue value = table.layout().largeValue(row, i);
             if (value != null && !value.isAttached() && ordinals.test(i)) {
-                loaded.add(loader.apply(value));
+                values.add(value);
             }
         }
-        return LargeValue.attachAll(row, loaded);
+        return values;
     }
 
     /**

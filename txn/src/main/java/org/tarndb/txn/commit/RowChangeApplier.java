@@ -154,8 +154,8 @@ final class RowChangeApplier {
 
         void apply(byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
             boolean covered = version.cursor().covers(rowKey);
-            EntryChange change =
-                    EntryChange.of(index, before.largeValues(), rowKey, oldRow, newRow, covered && !newlyBuilt);
+            EntryChange change = EntryChange.of(
+                    index, before.largeValues(), rowKey, oldRow, newRow, covered && !newlyBuilt, !checksUniqueness);
             if (change == null) {
                 return;
             }

@@ -198,7 +198,8 @@ final class SpilledRows {
                         rows.key(),
                         before.rows().get(rows.key()),
                         row == WriteSet.DELETED ? null : row,
-                        false);
+                        false,
+                        !checksUniqueness);
                 if (change != null && (index.endsWithRowKey() || cursor.covers(rows.key()))) {
                     sorter.add(rows.key(), adjustment.apply(rows.key(), change));
                 }

@@ -20,6 +20,7 @@ public record EntryChange(byte @Nullable [] removedKey, byte @Nullable [] writte
      *
      * @param values the large values of the version that has the old row
      * @param indexed whether the index has accepted the old row, so that its expressions must not fail for that row
+     * @param skipsLost whether a row with a missing large value has no entry. Salvage removes it after the replay.
      * @throws TarnException SQLSTATE class 22 if an index expression fails
      */
     public static @Nullable EntryChange of(
@@ -28,9 +29,10 @@ public record EntryChange(byte @Nullable [] removedKey, byte @Nullable [] writte
             byte[] rowKey,
             byte @Nullable [] before,
             byte @Nullable [] after,
-            boolean indexed) {
-        byte[] oldRow = values.attachIfPresent(index, before);
-        byte[] newRow = values.attachIfPresent(index, after);
+            boolean indexed,
+            boolean skipsLost) {
+        byte[] oldRow = skipsLost ? values.attachUnlessLost(index, before) : values.attachIfPresent(index, before);
+        byte[] newRow = skipsLost ? values.attachUnlessLost(index, after) : values.attachIfPresent(index, after);
         byte[] oldKey = oldRow == null ? null : indexed ? index.key(oldRow) : index.keyIfComputable(oldRow);
         byte[] newKey = newRow == null ? null : index.keyForWrite(rowKey, newRow);
         if (newRow == null || newKey == null) {
