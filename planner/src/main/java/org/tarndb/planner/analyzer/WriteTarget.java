@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.TriggerDef.Event;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -32,7 +33,8 @@ import org.tarndb.storage.type.SqlType;
 /**
  * The relation that a statement modifies: a table, or an automatically updatable view on another such relation. The
  * column references in all expressions are the ordinals of {@code table}, so a write through a view is planned as a
- * write to the table.
+ * write to the table. A view with INSTEAD OF triggers takes the place of the table, with a {@linkplain ViewDef#asTable
+ * stand-in}.
  *
  * @param base the relation that a view selects from, or null for the table
  * @param condition the WHERE clause of a view, without those of its base
@@ -48,13 +50,21 @@ public record WriteTarget(
         return new WriteTarget(table, table, null, OutputColumn.references(RowScope.columnsOf(table), 0), Literal.TRUE);
     }
 
-    /** Resolves the target of a statement. Throws OBJECT_NOT_IN_STATE for a view that is not updatable. */
-    public static WriteTarget of(QualifiedName name, QueryPlanner planner) {
+    /**
+     * Resolves the target of a statement. Throws OBJECT_NOT_IN_STATE for a view that is not updatable.
+     *
+     * @param events the kinds of change that the statement can make, other than through ON CONFLICT
+     */
+    public static WriteTarget of(QualifiedName name, Set<Event> events, QueryPlanner planner) {
         NameResolver names = planner.context().names();
-        return names.find(name) instanceof ViewDef view ? of(view, planner, name) : of(names.requireTable(name));
+        return names.find(name) instanceof ViewDef view ? of(view, events, planner, name) : of(names.requireTable(name));
     }
 
-    private static WriteTarget of(ViewDef view, QueryPlanner planner, Node node) {
+    private static WriteTarget of(ViewDef view, Set<Event> events, QueryPlanner planner, Node node) {
+        if (events.stream().allMatch(view::hasInsteadOf)) {
+            TableDef standIn = view.asTable();
+            return new WriteTarget(view, standIn, null, of(standIn).columns, Literal.TRUE);
+        }
         BindContext context = planner.context();
         if (view.source() == null) {
             throw notUpdatable(view, node)
@@ -62,10 +72,13 @@ public record WriteTarget(
                             "An updatable view selects from one table or view, without WITH, DISTINCT, GROUP BY,"
                                     + " HAVING, LIMIT, OFFSET, set operations, or aggregate, window or set-returning functions.");
         }
+        if (events.stream().anyMatch(view::hasInsteadOf)) {
+            throw StatementErrors.unsupported("MERGE into a view that has INSTEAD OF triggers for only some actions", node);
+        }
         SchemaObject source = context.names().catalog().object(view.source().relationId());
         context.enter();
         WriteTarget base = source instanceof ViewDef inner
-                ? of(inner, planner, node)
+                ? of(inner, events, planner, node)
                 : of((TableDef) Objects.requireNonNull(source));
         context.exit();
         Select select = Objects.requireNonNull(simpleSelect((Query) new SqlParser().parse(view.sql())));
@@ -168,6 +181,11 @@ public record WriteTarget(
             views.add(0, level);
         }
         return views;
+    }
+
+    /** Returns the view whose INSTEAD OF triggers receive the rows, or null if a table does. */
+    public @Nullable ViewDef triggeredView() {
+        return base != null ? base.triggeredView() : relation instanceof ViewDef view ? view : null;
     }
 
     /** Returns the view, if this is not the table. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.prepare;
 
+import org.tarndb.storage.catalog.ViewDef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,8 @@ public record PlannedStatement(
             planned.targets.add(dml.table());
         }
         planned.collectAssumptions(plan.operators(), view);
-        planned.sources.removeAll(planned.targets);
+        planned.targets.removeIf(table -> view.catalog().object(table.id()) instanceof ViewDef); // It is a source.
+planned.sources.removeAll(planned.targets);
         return planned;
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.storage.catalog.TriggerDef;
 import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
 import static org.tarndb.storage.type.SqlType.BIGINT;
@@ -184,6 +185,9 @@ public final class InformationSchema {
                 .text("check_option", view -> view.checkOption().name())
                 .column("is_updatable varchar", InformationSchema::isUpdatable)
                 .column("is_insertable_into varchar", InformationSchema::isUpdatable)
+                .yesNo("is_trigger_updatable", view -> view.hasInsteadOf(TriggerDef.Event.UPDATE))
+                .yesNo("is_trigger_deletable", view -> view.hasInsteadOf(TriggerDef.Event.DELETE))
+                .yesNo("is_trigger_insertable_into", view -> view.hasInsteadOf(TriggerDef.Event.INSERT))
                 .key(Key.NAME, "table_name");
     }
 

@@ -49,18 +49,25 @@ class MigrationModelTest {
     void equalsSerialExecutionInCommitOrder() {
         // In seed 618, a write reads a table under migration. In the others, it is planned on DDL that rolls back.
         LongStream.concat(seeds(Sweep.count(20, 200)), LongStream.of(618, 4886, 52919, 75404))
-                .forEach(seed -> compareWithSerialExecution(seed, false));
+                .forEach(seed -> compareWithSerialExecution(seed, false, false));
     }
 
     /** The migrations run as online and provisional jobs, and the serial execution uses the blocking form. */
     @Test
     @Tag("both-tiers")
     void jobsEqualSerialExecutionInCommitOrder() {
-        seeds(Sweep.count(10, 150)).forEach(seed -> compareWithSerialExecution(seed, true));
+        seeds(Sweep.count(10, 150)).forEach(seed -> compareWithSerialExecution(seed, true, false));
     }
 
-    private static void compareWithSerialExecution(long seed, boolean online) {
-        Schedule schedule = new Schedule(seed, true, online);
+    /** Neither a restart nor a job may fire a trigger that the serial execution does not. */
+    @Test
+    @Tag("both-tiers")
+    void triggersEqualSerialExecutionInCommitOrder() {
+        seeds(Sweep.count(6, 100)).forEach(seed -> compareWithSerialExecution(seed, seed % 4 < 2, true));
+    }
+
+    private static void compareWithSerialExecution(long seed, boolean online, boolean triggers) {
+        Schedule schedule = new Schedule(seed, true, online, triggers);
         try {
             schedule.run();
             schedule.replaySerially();
@@ -73,11 +80,11 @@ class MigrationModelTest {
     @Tag("interop")
     void equalsPostgres() throws SQLException {
         for (long seed : seeds(100 * Sweep.BUDGET).toArray()) {
-            Schedule schedule = new Schedule(seed, false, false);
+            Schedule schedule = new Schedule(seed, false, false, seed % 4 == 1);
             schedule.run();
             if (!schedule.outcomes().contains("40P01")) { // The two systems may choose different victims.
                 assertEquals(
-                        runOnPostgres(new Schedule(seed, false, false).workload, schedule.turns),
+                        runOnPostgres(new Schedule(seed, false, false, seed % 4 == 1).workload, schedule.turns),
                         schedule.outcomes() + schedule.contents,
                         () -> "seed " + seed + "\n" + String.join("\n", schedule.log));
             }
@@ -86,7 +93,7 @@ class MigrationModelTest {
 
     private static String runOnPostgres(MigrationWorkload workload, List<Integer> turns) throws SQLException {
         try (PostgresConnections postgres = new PostgresConnections()) {
-            MigrationWorkload.SETUP.forEach(postgres::outcome);
+            workload.setup.forEach(postgres::outcome);
             for (int turn : turns) {
                 Program program = workload.programs.get(turn);
                 CompletableFuture<?> unused = postgres.turn(turn, connection -> {
@@ -135,12 +142,12 @@ class MigrationModelTest {
         private List<String> contents = List.of();
 
         /** @param faults whether to delay and reject commits, let time pass, and use all isolation levels */
-        Schedule(long seed, boolean faults, boolean online) {
+        Schedule(long seed, boolean faults, boolean online, boolean triggers) {
             this.seed = seed;
             this.faults = faults;
             this.online = online;
             this.random = new Random(new Random(seed).nextLong());
-            this.workload = new MigrationWorkload(random, !faults || random.nextBoolean(), seed % 3 == 0, online);
+            this.workload = new MigrationWorkload(random, !faults || random.nextBoolean(), seed % 3 == 0, online, triggers);
         }
 
         String outcomes() {
@@ -160,7 +167,7 @@ class MigrationModelTest {
                                 journal),
                         SqlEngine.PlanningPath.SIMPLE_FIRST);
                 Client admin = db.connect();
-                MigrationWorkload.SETUP.forEach(admin::run);
+                workload.setup.forEach(admin::run);
                 journal.setAutomatic(!faults);
                 interleave(scheduler, db, journal);
                 journal.setAutomatic(true);
@@ -275,7 +282,7 @@ class MigrationModelTest {
             windows.keySet().removeIf(attempt -> online && attempt.failure.equals("0A000")); // No job can do it.
             try (InMemoryDatabase db = new InMemoryDatabase();
                     Client client = db.connect()) {
-                MigrationWorkload.SETUP.forEach(client::run);
+                workload.setup.forEach(client::run);
                 for (int i = 0; i <= prepared.size(); i++) {
                     int position = i;
                     windows.entrySet()

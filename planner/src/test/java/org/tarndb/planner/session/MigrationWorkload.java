@@ -15,12 +15,25 @@ final class MigrationWorkload {
     static final String ONLINE = " ONLINE";
     private static final int WRITERS = 3;
 
-    static final List<String> SETUP = List.of(
+    private static final List<String> SETUP = List.of(
             "CREATE TABLE t " + columns(1),
             "CREATE TABLE u " + columns(2),
             "INSERT INTO t (id, a) VALUES (10, 'p'), (11, 'q'), (12, 'r')",
             "INSERT INTO u (id, a) VALUES (20, 'x'), (21, 'y'), (22, 'z')");
-    static final List<String> TABLES = List.of("t", "u", "previous", "copy");
+    
+    /** Triggers that change each updated row, and log each change at once and again at the commit. */
+    private static final List<String> TRIGGERS = List.of(
+            "CREATE TABLE log (id text)",
+            "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN"
+                    + " INSERT INTO log VALUES (concat_ws(''_'', tg_name, tg_op, old.id, old.n, new.id, new.n));"
+                    + " IF tg_name = ''b'' THEN new.n := old.n + 1; END IF; RETURN new; END'",
+            "CREATE TRIGGER b BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION note()",
+            "CREATE TRIGGER s BEFORE INSERT OR UPDATE OR DELETE OR TRUNCATE ON t EXECUTE FUNCTION note()",
+            "CREATE TRIGGER a AFTER INSERT OR UPDATE OR DELETE ON t FOR EACH ROW EXECUTE FUNCTION note()",
+            "CREATE CONSTRAINT TRIGGER d AFTER INSERT OR DELETE ON u INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION note()",
+            "ALTER TABLE u ADD UNIQUE (a, b) INITIALLY DEFERRED");
+
+    static final List<String> TABLES = List.of("t", "u", "previous", "copy", "log");
 
     /** The statements of one transaction, of which a single one runs in auto-commit mode unless it is in a block. */
     record Unit(List<String> statements, boolean inBlock) {}
@@ -97,7 +110,8 @@ final class MigrationWorkload {
     }
 
     final List<Program> programs = new ArrayList<>();
-    private final Random random;
+    final List<String> setup = new ArrayList<>(SETUP);
+private final Random random;
     private final boolean readCommitted;
     private final boolean copies;
     private int lastValue = 2;
@@ -105,13 +119,22 @@ final class MigrationWorkload {
     /**
      * @param copies whether writers also copy rows between the tables
      * @param online whether the migrations include every kind of task, and use ONLINE outside transaction blocks
+     * @param triggers whether the tables have triggers, which the migrations also change
      */
-    MigrationWorkload(Random random, boolean readCommitted, boolean copies, boolean online) {
+    MigrationWorkload(Random random, boolean readCommitted, boolean copies, boolean online, boolean triggers) {
         this.copies = copies;
         this.random = random;
         this.readCommitted = readCommitted;
         List<Unit> migrations = new ArrayList<>();
         repeat(2).forEach(i -> migrations.addAll(online && random.nextInt(4) > 0 ? jobs() : migration()));
+        if (triggers) {
+            setup.addAll(TRIGGERS);
+            String change = pick(
+                    "CREATE TRIGGER n AFTER INSERT OR UPDATE ON u FOR EACH ROW EXECUTE FUNCTION note()",
+                    "ALTER TABLE t DISABLE TRIGGER USER",
+                    "DROP TRIGGER IF EXISTS a ON t");
+            migrations.add(random.nextInt(migrations.size() + 1), new Unit(List.of(change), random.nextBoolean()));
+        }
         programs.add(new Program(isolation(), migrations));
         for (int writer = 0; writer < WRITERS; writer++) {
             int owner = writer;

@@ -111,6 +111,24 @@ public record ViewDef(
                 : relation != null && relation.kind() == ObjectKind.TABLE;
     }
 
+    /** Returns whether an INSTEAD OF trigger of a view, or of a view that it passes changes to, handles an event. */
+    public static boolean hasInsteadOf(@Nullable SchemaObject relation, TriggerDef.Event event, Catalog catalog) {
+        return relation instanceof ViewDef view
+                && (view.hasInsteadOf(event)
+                        || (view.source != null
+                                && (event == TriggerDef.Event.DELETE || !view.showsNoColumn())
+                                && hasInsteadOf(catalog.object(view.source.relationId), event, catalog)));
+    }
+
+    public boolean hasInsteadOf(TriggerDef.Event event) {
+        return hasRowTrigger(TriggerDef.Timing.INSTEAD_OF, event);
+    }
+
+    /** Returns a table that stands for the view in a plan that passes its rows to INSTEAD OF triggers. */
+    public TableDef asTable() {
+        return TableDef.builder(id, name).columns(columns).triggers(triggers, List.of()).build();
+    }
+
     /** Returns whether a relation accepts INSERT and UPDATE. */
     public static boolean isUpdatable(@Nullable SchemaObject relation, Catalog catalog) {
         return relation != null

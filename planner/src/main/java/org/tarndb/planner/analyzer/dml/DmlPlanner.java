@@ -1,5 +1,9 @@
 package org.tarndb.planner.analyzer.dml;
 
+import java.util.EnumSet;
+import java.util.Set;
+import org.tarndb.parser.ast.statement.Merge.MergeAction;
+import org.tarndb.storage.catalog.TriggerDef.Event;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -78,7 +82,7 @@ public final class DmlPlanner {
         QualifiedName name = node.table();
         Identifier alias = node.alias();
         this.planner = planner;
-        this.relation = WriteTarget.of(name, planner);
+        this.relation = WriteTarget.of(name, eventsOf(node), planner);
         this.table = relation.table();
         this.target = new TargetTable(relation, planner.context());
         this.returningItems = node.returning();
@@ -89,6 +93,23 @@ public final class DmlPlanner {
         this.reference = new NamedTable(
                 qualified, null, alias == null ? null : new TableAlias(alias, List.of(), position), position);
         planner.context().targets().put(reference, relation);
+    }
+
+    private static Set<Event> eventsOf(DmlStatement node) {
+        if (!(node instanceof Merge merge)) {
+            return Set.of(node instanceof Insert ? Event.INSERT : node instanceof Update ? Event.UPDATE : Event.DELETE);
+        }
+        Set<Event> events = EnumSet.noneOf(Event.class);
+        for (Merge.MergeBranch branch : merge.branches()) {
+            if (branch.action() instanceof MergeAction.MergeInsert) {
+                events.add(Event.INSERT);
+            } else if (branch.action() instanceof MergeAction.MergeUpdate) {
+                events.add(Event.UPDATE);
+            } else if (branch.action() instanceof MergeAction.MergeDelete) {
+                events.add(Event.DELETE);
+            }
+        }
+        return events;
     }
 
     /** Plans a statement. Throws FEATURE_NOT_SUPPORTED if it is of another kind. */
@@ -268,10 +289,15 @@ public final class DmlPlanner {
                             .orElseThrow());
             actions = bindActions.apply(scope, binder);
             bindReturning(scope, operation);
-            recheck = scope.recheck();
+            if (relation.triggeredView() != null) {
+return scope.sourceColumnsAndRow(table);
+}
+recheck = scope.recheck();
             return scope.sourceColumns();
         });
-        planner.planRecheck(Objects.requireNonNull(recheck));
+        if (recheck != null) {
+planner.planRecheck(recheck);
+}
         return finish(operation, source);
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.dml;
 
+import org.tarndb.storage.catalog.TableDef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -49,6 +50,15 @@ final class ModifyScope {
     /** Returns the outputs that the source plan must have for the expressions translated so far. */
     List<Expr> sourceColumns() {
         return source.expressions();
+    }
+
+    /** Returns the {@link #sourceColumns} followed by all columns of a view's stand-in, which has no encoded rows. */
+    List<Expr> sourceColumnsAndRow(TableDef standIn) {
+        List<Expr> outputs = new ArrayList<>(sourceColumns());
+        for (int i = 0; i < layout.columnCount(); i++) {
+            outputs.add(new ColumnRef(firstColumn + i, standIn.columns().get(i).type(), true));
+        }
+        return outputs;
     }
 
     /** Creates the recheck of the source. Must follow the translation of all expressions. */

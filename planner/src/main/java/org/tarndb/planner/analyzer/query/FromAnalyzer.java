@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer.query;
 
+import java.util.Collections;
+import org.tarndb.planner.expr.Literal;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -149,12 +151,21 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
     }
 
     private FromItem scan(WriteTarget target, NamedTable node) {
-        RelNode rows = environment.compilation().scan(new CatalogTable(target.table(), null));
+        ViewDef triggered = target.triggeredView();
+        RelNode rows = triggered == null ? environment.compilation().scan(new CatalogTable(target.table(), null)) : asScan(triggered);
         for (WriteTarget level : target.views()) {
             rows = environment.subqueries().filter(rows, level.condition());
             rows = level.view().isSecurityBarrier() ? OperatorRel.barrier(rows) : rows;
         }
         return new FromItem(rows, target.scanScope(node), false);
+    }
+
+    /** Returns the rows of a view, with placeholders for the encoded key and row that the scan of a table has. */
+    private RelNode asScan(ViewDef view) {
+        AnalyzedQuery query = environment.context().privileges().inView(view, () -> expand(view));
+        List<Expr> values = new ArrayList<>(OutputColumn.exprs(query.columns()));
+        values.addAll(Collections.nCopies(2, new Literal(SqlType.BYTEA, new byte[0])));
+        return environment.subqueries().project(query.input(), values);
     }
 
     private AnalyzedQuery systemView(VirtualTable view, ObjectName name) {

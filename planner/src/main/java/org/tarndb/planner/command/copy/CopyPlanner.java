@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.copy;
 
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.catalog.TriggerDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
@@ -39,7 +41,8 @@ public final class CopyPlanner {
         if (name == null) {
             return copyTo(node, queries.apply(Objects.requireNonNull(node.query())));
         }
-        TableDef table = context.names().requireTable(name);
+        ViewDef view = node.from() && context.names().find(name) instanceof ViewDef found && found.hasInsteadOf(TriggerDef.Event.INSERT) ? found : null;
+        TableDef table = view != null ? view.asTable() : context.names().requireTable(name);
         TargetTable target = new TargetTable(table, context);
         List<Integer> ordinals = target.ordinals(node.columns()).stream()
                 .filter(ordinal -> !table.columns().get(ordinal).isGenerated())
@@ -51,7 +54,7 @@ public final class CopyPlanner {
                 .map(ordinal -> table.columns().get(ordinal).name())
                 .toList();
         if (node.from()) {
-            context.privileges().add(table, Privilege.INSERT);
+            context.privileges().add(view != null ? view : table, Privilege.INSERT);
             RowExpr filter = filter(node.where(), table, context);
             return new CopyFromPlan(
                     target.assembler(),

@@ -29,8 +29,9 @@ import org.tarndb.txn.lock.LockMode;
  *
  * @param operators the source, or null for one row without columns. Except for INSERT, its first two columns are the
  *     encoded key and contents of the target row. For MERGE, the third column is whether there is a source row.
+ *     For a view with INSTEAD OF triggers, the first two only mark a row, whose values are the last columns.
  *     The source does not see the statement's own changes.
- * @param recheck null for INSERT
+ * @param recheck null for INSERT, and for such a view
  * @param returning the expression for each of {@code columns}
  */
 public record TableModify(

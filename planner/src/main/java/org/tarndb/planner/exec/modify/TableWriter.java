@@ -1,5 +1,8 @@
 package org.tarndb.planner.exec.modify;
 
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.ViewDef;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +38,11 @@ public final class TableWriter {
 
     private final TableModify plan;
     private final TableDef table;
-    private final RowWriter rows;
+    
+/** The view whose INSTEAD OF triggers receive the rows, for which {@link #table} only stands, or null. */
+private final @Nullable ViewDef view;
+
+private final RowWriter rows;
     private final PooledContext context;
     /** The values that expressions have computed for the current row. */
     private final Reservation valueMemory;
@@ -52,21 +59,22 @@ public final class TableWriter {
     public TableWriter(TableModify plan, StatementScope scope, PooledContext context) {
         this.plan = plan;
         this.table = plan.target().table();
-        this.rows = scope.rows();
+        this.view = !table.triggers().isEmpty() && scope.view().catalog().object(table.id()) instanceof ViewDef found ? found : null;
+this.rows = scope.rows();
         this.context = context;
         this.valueMemory = context.memory().newReservation();
         OnConflict onConflict = plan.onConflict();
-        this.upsert = onConflict == null ? null : rows.upsert(table, onConflict.arbiters(), onConflict.updateMode());
+        this.upsert = onConflict == null || view != null ? null : rows.upsert(table, onConflict.arbiters(), onConflict.updateMode());
         this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), context.memory());
         this.current = new CurrentRow(table, rows);
-        this.triggers = table.triggers().isEmpty() ? null : beginTriggers(plan, rows);
-        if (plan.isBulkInsert()) {
+        this.triggers = table.triggers().isEmpty() ? null : beginTriggers(plan, view != null ? view : table, rows);
+        if (plan.isBulkInsert() && view == null) {
             rows.beginBulkInsert(table);
         }
     }
 
     /** Fires the BEFORE STATEMENT triggers, even for the kinds of change that will affect no row. */
-    private static Map<Action.Kind, StatementTriggers.Operation> beginTriggers(TableModify plan, RowWriter rows) {
+    private static Map<Action.Kind, StatementTriggers.Operation> beginTriggers(TableModify plan, SchemaObject relation, RowWriter rows) {
         Map<Action.Kind, Set<Integer>> assigned = new EnumMap<>(Action.Kind.class);
         if (plan.operation() == Operation.INSERT) {
             assigned.put(Action.Kind.INSERT, new HashSet<>());
@@ -79,7 +87,7 @@ public final class TableWriter {
         assigned.remove(Action.Kind.NOTHING);
         Map<Action.Kind, StatementTriggers.Operation> started = new EnumMap<>(Action.Kind.class);
         assigned.forEach((kind, columns) -> started.put(
-                kind, rows.triggers().begin(plan.table(), TriggerDef.Event.valueOf(kind.name()), columns, false)));
+                kind, rows.triggers().begin(relation, TriggerDef.Event.valueOf(kind.name()), columns, false)));
         return started;
     }
 
@@ -132,6 +140,9 @@ public final class TableWriter {
     private void performActions(@Nullable Object[] source) {
         current.source = source;
         current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
+        if (view != null && current.oldRow != null) {
+            current.viewRow = Arrays.copyOfRange(source, source.length - table.columns().size(), source.length);
+        }
         for (Action action : plan.actions()) {
             context.cancellation().throwIfCancelled();
             if (action.condition().test(current, context)) {
@@ -148,11 +159,24 @@ public final class TableWriter {
         current.newValues = null;
         if (action.kind() == Action.Kind.INSERT) {
             insertRow(assign(action, new @Nullable Object[table.columns().size()]));
+        } else if (action.kind() != Action.Kind.NOTHING && view != null) {
+            @Nullable Object[] old = Objects.requireNonNull(current.viewRow);
+            fireInstead(action.kind(), old, action.kind() == Action.Kind.DELETE ? null : assign(action, old.clone()));
         } else if (action.kind() != Action.Kind.NOTHING) {
             change(
                     action,
                     (byte[]) Objects.requireNonNull(current.source[KEY]),
                     Objects.requireNonNull(current.oldRow));
+        }
+    }
+
+    /** Passes a change to the INSTEAD OF triggers, whose result is the row that RETURNING shows. */
+    private void fireInstead(Action.Kind kind, @Nullable Object @Nullable [] old, @Nullable Object @Nullable [] values) {
+        StatementTriggers.Operation instead = beforeRowTriggers(kind);
+        @Nullable Object[] result = instead == null ? values : instead.beforeRow(old, values);
+        if (result != null || instead == null) {
+            current.newValues = values == null ? null : result;
+            recordChange();
         }
     }
 
@@ -169,7 +193,11 @@ public final class TableWriter {
     private void insertRow(@Nullable Object[] values) {
         current.oldRow = null;
         current.newValues = values;
-        StatementTriggers.Operation before = beforeRowTriggers(Action.Kind.INSERT);
+        if (view != null) {
+fireInstead(Action.Kind.INSERT, null, values);
+return;
+}
+StatementTriggers.Operation before = beforeRowTriggers(Action.Kind.INSERT);
         if (before != null && fire(before, null, values) == null) {
             return;
         }
@@ -331,6 +359,10 @@ public final class TableWriter {
         private @Nullable Object[] source = {};
         private Action.Kind kind = Action.Kind.INSERT;
         private byte @Nullable [] oldRow;
+
+/** The values of {@link #oldRow} if it is a row of a view. */
+private @Nullable Object @Nullable [] viewRow;
+
         private @Nullable Object @Nullable [] newValues;
 
         CurrentRow(TableDef table, RowWriter rows) {
@@ -351,7 +383,7 @@ public final class TableWriter {
                 return ordinal == marker ? Boolean.TRUE : newValue(ordinal);
             }
             if (image != ModifyLayout.NEW && oldRow != null) {
-                return ordinal == marker ? Boolean.TRUE : rows.read(table, oldRow, ordinal);
+                return ordinal == marker ? Boolean.TRUE : viewRow != null ? viewRow[ordinal] : rows.read(table, oldRow, ordinal);
             }
             return null;
         }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.storage.catalog.TriggerDef.Event;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -239,8 +240,10 @@ final class ObjectFunctions implements FunctionLibrary {
                         a -> {
                             SchemaObject relation = withRows(a);
                             Catalog catalog = objects(a).catalog();
-                            return (ViewDef.isUpdatable(relation, catalog) ? 12L : 0L)
-                                    + (ViewDef.isDeletable(relation, catalog) ? 16L : 0L);
+                            boolean updatable = ViewDef.isUpdatable(relation, catalog);
+                            return (updatable || hasInsteadOf(a, Event.UPDATE) ? 4L : 0L)
+                                    + (updatable || hasInsteadOf(a, Event.INSERT) ? 8L : 0L)
+                                    + (ViewDef.isDeletable(relation, catalog) || hasInsteadOf(a, Event.DELETE) ? 16L : 0L);
                         })
                 .stable();
         d.scalar(
@@ -250,10 +253,14 @@ final class ObjectFunctions implements FunctionLibrary {
                             SchemaObject relation = withRows(a);
                             int ordinal = relation == null ? -1 : relation.ordinalOfNumber(a.integer(1));
                             return ViewDef.tableColumn(
-                                            relation, ordinal, objects(a).catalog())
-                                    != null;
+                                            relation, ordinal, objects(a).catalog()) != null || (ordinal >= 0 && hasInsteadOf(a, Event.UPDATE) && hasInsteadOf(a, Event.DELETE));
                         })
                 .stable();
+    }
+
+    /** Tests for an INSTEAD OF trigger if the last argument, {@code include_triggers}, is true. */
+    private static boolean hasInsteadOf(Arguments a, Event event) {
+        return a.bool(a.count() - 1) && ViewDef.hasInsteadOf(withRows(a), event, objects(a).catalog());
     }
 
     private static @Nullable SchemaObject withRows(Arguments a) {

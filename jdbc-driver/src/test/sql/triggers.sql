@@ -1,0 +1,196 @@
+-- The order in which triggers fire. Each call appends to the log, which calls() returns and clears.
+CREATE TABLE log (n serial, entry text);
+CREATE FUNCTION calls() RETURNS text LANGUAGE sql
+AS $$ WITH d AS (DELETE FROM log RETURNING *) SELECT string_agg(entry, ' ' ORDER BY n) FROM d $$;
+CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO log (entry) VALUES (tg_name || ':' || left(tg_op, 1) || coalesce(old::text, '') || coalesce(new::text, '') || repeat('^', pg_trigger_depth() - 1)); RETURN coalesce(new, old); END $$;
+CREATE FUNCTION scale() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN IF new.v < 0 THEN RETURN NULL; END IF; new.v := new.v * tg_argv[0]::int; RETURN new; END $$;
+CREATE TABLE t (id int PRIMARY KEY, v int);
+CREATE TRIGGER bs BEFORE INSERT OR UPDATE OR DELETE OR TRUNCATE ON t EXECUTE FUNCTION note();
+CREATE TRIGGER br BEFORE INSERT OR UPDATE OR DELETE ON t FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER a_scale BEFORE INSERT OR UPDATE OF v ON t FOR EACH ROW EXECUTE FUNCTION scale(10);
+CREATE TRIGGER ar AFTER INSERT OR UPDATE OR DELETE ON t FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER "as" AFTER INSERT OR UPDATE OR DELETE OR TRUNCATE ON t EXECUTE PROCEDURE note();
+-- @reopen
+INSERT INTO t VALUES (1, 1), (2, -1), (3, 3) RETURNING *;
+SELECT calls();
+UPDATE t SET id = id + 10 WHERE id = 3;
+UPDATE t SET v = CASE id WHEN 1 THEN -1 ELSE 2 END;
+DELETE FROM t WHERE false;
+SELECT calls();
+INSERT INTO t VALUES (1, 5), (2, 6) ON CONFLICT (id) DO UPDATE SET v = excluded.v + 1 RETURNING old.v, new.v;
+INSERT INTO t VALUES (1, 5) ON CONFLICT DO NOTHING;
+SELECT calls();
+MERGE INTO t USING (VALUES (1), (2), (20)) s (id) ON t.id = s.id
+WHEN MATCHED AND s.id = 1 THEN DELETE WHEN MATCHED THEN UPDATE SET v = 1 WHEN NOT MATCHED THEN INSERT VALUES (s.id, 2);
+SELECT calls();
+WITH d AS (DELETE FROM t WHERE id = 20 RETURNING *) INSERT INTO t SELECT 21, v FROM d;
+SELECT calls();
+WITH i AS (INSERT INTO t VALUES (30, 1)) INSERT INTO t VALUES (31, 1);
+SELECT calls();
+TRUNCATE t;
+SELECT calls();
+
+-- Enabling, replacing and renaming.
+ALTER TABLE t DISABLE TRIGGER USER;
+ALTER TABLE t ENABLE TRIGGER ar, ENABLE REPLICA TRIGGER br, ENABLE ALWAYS TRIGGER bs;
+INSERT INTO t VALUES (1, 1);
+SET session_replication_role = replica;
+INSERT INTO t VALUES (2, 1);
+RESET session_replication_role;
+SELECT calls();
+SELECT tgname, tgenabled, tgtype, tgnargs, tgattr::text, tgargs, tgfoid::regproc::text, pg_get_triggerdef(oid) FROM pg_trigger WHERE tgrelid = 't'::regclass;
+SELECT trigger_name, event_manipulation, action_order, action_statement, action_orientation, action_timing FROM information_schema.triggers WHERE event_object_table = 't';
+SELECT trigger_name, event_object_column FROM information_schema.triggered_update_columns;
+ALTER TABLE t DISABLE TRIGGER ALL;
+CREATE TRIGGER ar AFTER UPDATE ON t EXECUTE FUNCTION note();
+CREATE OR REPLACE TRIGGER ar AFTER UPDATE ON t FOR EACH ROW WHEN (old.v < new.v AND old IS DISTINCT FROM new) EXECUTE FUNCTION note();
+ALTER TRIGGER ar ON t RENAME TO br;
+ALTER TRIGGER ar ON t RENAME TO grew;
+COMMENT ON TRIGGER grew ON t IS 'only increases';
+ALTER TABLE t RENAME v TO w;
+ALTER TABLE t RENAME TO u;
+ALTER FUNCTION note RENAME TO remark;
+ALTER TABLE u ALTER id TYPE bigint;
+-- @reopen
+UPDATE u SET w = id;
+SELECT calls(), obj_description(oid, 'pg_trigger') FROM pg_trigger WHERE tgname = 'grew';
+ALTER FUNCTION remark RENAME TO note;
+ALTER TABLE u ALTER w TYPE bigint;
+ALTER TABLE u DROP w;
+DROP FUNCTION scale;
+ALTER TABLE u DROP w CASCADE;
+DROP TRIGGER grew ON u;
+DROP TRIGGER IF EXISTS grew ON u;
+DROP TRIGGER IF EXISTS grew ON missing;
+DROP TRIGGER br ON u;
+SELECT tgname FROM pg_trigger WHERE tgrelid = 'u'::regclass;
+
+-- Invalid definitions.
+CREATE TABLE g (a int, b int GENERATED ALWAYS AS (a + 1) STORED, c int NOT NULL CHECK (c < 50));
+CREATE VIEW gv AS SELECT a, sum(c) AS total FROM g GROUP BY a;
+CREATE TRIGGER x INSTEAD OF INSERT ON g FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER x BEFORE INSERT ON gv FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER x INSTEAD OF INSERT ON gv EXECUTE FUNCTION note();
+CREATE TRIGGER x AFTER TRUNCATE ON g FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER x AFTER INSERT OR INSERT ON g EXECUTE FUNCTION note();
+CREATE TRIGGER x AFTER UPDATE OF a, a ON g EXECUTE FUNCTION note();
+CREATE TRIGGER x AFTER UPDATE OF z ON g EXECUTE FUNCTION note();
+CREATE TRIGGER x AFTER INSERT ON g EXECUTE FUNCTION calls();
+CREATE TRIGGER x AFTER INSERT ON g EXECUTE FUNCTION missing();
+CREATE TRIGGER x AFTER INSERT ON g FOR EACH ROW WHEN (old.a > 0) EXECUTE FUNCTION note();
+CREATE TRIGGER x AFTER INSERT ON g FOR EACH ROW WHEN (a > 0) EXECUTE FUNCTION note();
+CREATE TRIGGER x AFTER INSERT ON g FOR EACH ROW WHEN (new.a IN (SELECT 1)) EXECUTE FUNCTION note();
+CREATE TRIGGER x AFTER INSERT ON g WHEN (new.a > 0) EXECUTE FUNCTION note();
+CREATE TRIGGER x BEFORE INSERT ON g FOR EACH ROW WHEN (new.b > 0) EXECUTE FUNCTION note();
+CREATE TRIGGER x BEFORE INSERT ON g REFERENCING NEW TABLE n EXECUTE FUNCTION note();
+CREATE TRIGGER x AFTER INSERT ON g REFERENCING OLD TABLE n EXECUTE FUNCTION note();
+CREATE TRIGGER x AFTER INSERT OR UPDATE ON g REFERENCING NEW TABLE n EXECUTE FUNCTION note();
+CREATE CONSTRAINT TRIGGER x BEFORE INSERT ON g FOR EACH ROW EXECUTE FUNCTION note();
+
+-- Generated columns and constraints follow BEFORE triggers.
+CREATE FUNCTION fill() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN new.c := new.a; new.a := new.a + 1; new.b := 0; RETURN new; END $$;
+CREATE TRIGGER of_b AFTER UPDATE OF b ON g FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER b1 BEFORE INSERT ON g FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER b2 BEFORE INSERT ON g FOR EACH ROW EXECUTE FUNCTION fill();
+INSERT INTO g (a) VALUES (1) RETURNING *;
+INSERT INTO g (c) VALUES (1);
+INSERT INTO g (a) VALUES (60);
+UPDATE g SET c = 2;
+UPDATE g SET a = 5;
+CREATE TRIGGER z BEFORE UPDATE ON u FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger();
+UPDATE u SET id = greatest(id, 2) * id;
+SELECT calls();
+
+-- INSTEAD OF, also below an updatable view.
+CREATE TRIGGER instead INSTEAD OF INSERT OR UPDATE OR DELETE ON gv FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER vs AFTER UPDATE ON gv EXECUTE FUNCTION note();
+CREATE OR REPLACE VIEW gv AS SELECT a, sum(c) AS total FROM g GROUP BY a;
+ALTER VIEW gv ALTER total SET DEFAULT 7;
+CREATE VIEW small AS SELECT total, a FROM gv WHERE total < 10 WITH CHECK OPTION;
+-- @reopen
+INSERT INTO gv VALUES (1) RETURNING *;
+UPDATE gv SET total = total + s.n FROM (VALUES (1)) s (n) RETURNING old.total, new.total, gv;
+DELETE FROM gv WHERE a = 5 RETURNING *;
+MERGE INTO gv USING (VALUES (5), (6)) s (a) ON gv.a = s.a WHEN MATCHED THEN UPDATE SET total = 0 WHEN NOT MATCHED THEN INSERT VALUES (s.a);
+UPDATE small SET total = 9 RETURNING *;
+INSERT INTO small VALUES (10, 1);
+SELECT calls();
+SELECT table_name, is_updatable, is_trigger_updatable, pg_relation_is_updatable(table_name::regclass, true) FROM information_schema.views WHERE table_schema = current_schema;
+
+-- Referential actions, with transition tables.
+CREATE FUNCTION changed() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO log (entry) SELECT tg_name || ':' || coalesce(string_agg(r::text, '' ORDER BY r.id), '-') FROM changes r; RETURN NULL; END $$;
+CREATE TABLE p (id int PRIMARY KEY);
+CREATE TABLE c (id int PRIMARY KEY, p int REFERENCES p ON DELETE CASCADE ON UPDATE CASCADE);
+CREATE TABLE d (id int PRIMARY KEY, c int REFERENCES c ON DELETE SET NULL);
+INSERT INTO p VALUES (1), (2), (3), (4);
+INSERT INTO c VALUES (10, 1), (11, 1), (20, 2), (30, 3);
+INSERT INTO d VALUES (100, 10), (200, 20);
+CREATE TRIGGER p_ar AFTER DELETE OR UPDATE ON p FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER "A_first" AFTER DELETE ON p FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER p_as AFTER DELETE ON p EXECUTE FUNCTION note();
+CREATE TRIGGER c_bs BEFORE DELETE OR UPDATE ON c EXECUTE FUNCTION note();
+CREATE TRIGGER c_br BEFORE DELETE OR UPDATE OF p ON c FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER c_ar AFTER DELETE OR UPDATE ON c FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER c_old AFTER DELETE ON c REFERENCING OLD TABLE changes EXECUTE FUNCTION changed();
+CREATE TRIGGER d_new AFTER UPDATE ON d REFERENCING NEW TABLE AS changes FOR EACH ROW EXECUTE FUNCTION changed();
+DELETE FROM p WHERE id < 3;
+SELECT calls();
+UPDATE p SET id = id + 10;
+SELECT calls();
+CREATE TABLE tree (id int PRIMARY KEY, up int REFERENCES tree ON DELETE CASCADE);
+CREATE TRIGGER fresh AFTER INSERT ON tree REFERENCING NEW TABLE changes EXECUTE FUNCTION changed();
+CREATE TRIGGER gone AFTER DELETE ON tree REFERENCING OLD TABLE changes EXECUTE FUNCTION changed();
+CREATE TRIGGER start BEFORE DELETE ON tree EXECUTE FUNCTION note();
+INSERT INTO tree VALUES (2, 1), (1, NULL), (3, 2);
+DELETE FROM tree WHERE id = 1;
+SELECT calls();
+CREATE FUNCTION add_parent() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO p VALUES (new.p); RETURN NULL; END $$;
+CREATE TRIGGER late AFTER INSERT ON c FOR EACH ROW EXECUTE FUNCTION add_parent();
+INSERT INTO c VALUES (50, 5);
+ALTER TRIGGER late ON c RENAME TO "Early";
+INSERT INTO c VALUES (50, 5);
+
+-- Constraint triggers.
+CREATE TABLE entry (id int PRIMARY KEY, amount int, memo text);
+CREATE FUNCTION balanced() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN IF (SELECT sum(amount) FROM entry) <> 0 THEN RAISE check_violation; END IF; INSERT INTO log (entry) VALUES (new.id || ':' || coalesce(length(old.memo), 0) || ':' || coalesce(length(new.memo), 0)); RETURN NULL; END $$;
+CREATE CONSTRAINT TRIGGER balance AFTER INSERT OR UPDATE ON entry INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION balanced();
+SELECT conname, contype, condeferred, pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'balance';
+SELECT pg_get_triggerdef(oid, true) FROM pg_trigger WHERE tgname = 'balance';
+ALTER TABLE entry DROP CONSTRAINT balance;
+INSERT INTO entry VALUES (1, 5);
+INSERT INTO entry VALUES (1, 5, repeat('x', 100000)), (2, -5, NULL);
+BEGIN;
+UPDATE entry SET amount = 6 WHERE id = 1;
+SAVEPOINT s;
+INSERT INTO entry VALUES (3, 1);
+SET CONSTRAINTS balance IMMEDIATE;
+ROLLBACK TO s;
+TRUNCATE entry;
+ROLLBACK TO s;
+ALTER TABLE entry ADD other int;
+ROLLBACK TO s;
+DROP TABLE entry;
+ROLLBACK TO s;
+UPDATE entry SET memo = repeat('y', 90000) WHERE id = 1;
+UPDATE entry SET amount = -6 WHERE id = 2;
+SELECT calls();
+COMMIT;
+SELECT calls();
+BEGIN;
+INSERT INTO entry VALUES (3, 0);
+SET CONSTRAINTS ALL IMMEDIATE;
+INSERT INTO entry VALUES (4, 0);
+SELECT calls();
+SET CONSTRAINTS balance DEFERRED;
+INSERT INTO entry VALUES (5, 1);
+COMMIT;
+SELECT id FROM entry;
+
+-- A trigger that changes the rows of its statement, and one that never ends.
+CREATE FUNCTION meddle() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN IF pg_trigger_depth() = 1 THEN UPDATE u SET id = id + 100; END IF; RETURN old; END $$;
+CREATE TRIGGER meddle BEFORE DELETE ON u FOR EACH ROW EXECUTE FUNCTION meddle();
+DELETE FROM u;
+CREATE FUNCTION again() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO u VALUES (new.id + 1); RETURN NULL; END $$;
+CREATE TRIGGER again AFTER INSERT ON u FOR EACH ROW EXECUTE FUNCTION again();
+INSERT INTO u VALUES (1000);
+SELECT count(*) FROM u;
