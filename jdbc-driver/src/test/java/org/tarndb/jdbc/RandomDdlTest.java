@@ -44,11 +44,13 @@ class RandomDdlTest {
      * table, relation, view, sequence, enum, domain, type, composite type, row type, function or index. {@code $c} and
      * {@code $k} are a column and a constraint of the
      * latest table or relation. {@code $R} and {@code $C} repeat the latest relation and column.
+     * {@code $G} is a trigger function.
      */
     private static final List<String> TEMPLATES = """
             CREATE SCHEMA $n
             CREATE TYPE $s.$n AS ENUM ('x', 'y')
             CREATE SEQUENCE $s.$n
+            CREATE FUNCTION $s.$n() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN new; END'
             CREATE DOMAIN $s.$n AS $y
             CREATE DOMAIN $s.$n AS int NOT NULL DEFAULT nextval('$q') CHECK (VALUE > 0)
             CREATE TABLE $s.$n ($n int PRIMARY KEY, $n int UNIQUE, $n int, $n int)
@@ -104,6 +106,15 @@ class RandomDdlTest {
             ALTER TABLE $t ADD UNIQUE ($c); ALTER TABLE $R ADD PRIMARY KEY ($C); ALTER TABLE $R ADD $n int REFERENCES $R ($C)
             ALTER TABLE $t ADD CONSTRAINT $n FOREIGN KEY ($c) REFERENCES $t ($c)
             ALTER TABLE $t ADD CONSTRAINT $n FOREIGN KEY ($c) REFERENCES $t
+            ALTER TABLE $t ADD CONSTRAINT $n UNIQUE ($c) INITIALLY DEFERRED
+            ALTER TABLE $t ADD CONSTRAINT $n PRIMARY KEY ($c) DEFERRABLE
+            ALTER TABLE $t ALTER CONSTRAINT $k DEFERRABLE
+            CREATE TRIGGER $n AFTER INSERT OR DELETE ON $r EXECUTE FUNCTION $G()
+            CREATE TRIGGER $n BEFORE UPDATE ON $t FOR EACH ROW WHEN (old.$c IS NULL AND 'x'::$e IS NULL) EXECUTE FUNCTION $G()
+            CREATE CONSTRAINT TRIGGER $n AFTER UPDATE ON $t FROM $t FOR EACH ROW EXECUTE FUNCTION $G()
+            ALTER TABLE $t DISABLE TRIGGER USER; CREATE TRIGGER $n AFTER UPDATE OF $c ON $R EXECUTE FUNCTION $G()
+            ALTER FUNCTION $G RENAME TO $n
+            DROP FUNCTION $G
             ALTER TABLE $t ALTER $c DROP DEFAULT
             ALTER TABLE $t ALTER $c DROP IDENTITY
             ALTER TABLE $r RENAME $c TO $n
@@ -174,6 +185,7 @@ class RandomDdlTest {
             UNION ALL SELECT '2604 ' || oid || ' 0|default ' || adrelid::regclass::text || '.' || attname FROM pg_attrdef
                 JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum
             UNION ALL SELECT '1255 ' || oid || ' 0|function ' || oid::regprocedure FROM pg_proc WHERE oid >= 16384
+            UNION ALL SELECT '2620 ' || oid || ' 0|trigger ' || tgname || tgenabled::text FROM pg_trigger WHERE NOT tgisinternal
             UNION ALL SELECT '2618 ' || oid || ' 0|rule ' || ev_class::regclass::text FROM pg_rewrite WHERE oid >= 16384
             """;
 
@@ -193,7 +205,7 @@ class RandomDdlTest {
                 Connection postgres = ExternalPrograms.ENABLED ? emptyPostgresDatabase() : null) {
             for (int i = 0; i < STATEMENTS; i++) {
                 // The first statements only create objects.
-                String sql = expand(TEMPLATES.get(random.nextInt(i < 20 ? 16 : TEMPLATES.size())), random, tarn);
+                String sql = expand(TEMPLATES.get(random.nextInt(i < 20 ? 17 : TEMPLATES.size())), random, tarn);
                 if (sql != null) {
                     // The error lists what CASCADE would drop.
                     boolean restricted = !run(sql, tarn, postgres) && sql.contains("DROP ");
@@ -222,7 +234,7 @@ class RandomDdlTest {
                 for (int count = i < 12 ? 1 : 1 + random.nextInt(6); count > 0; count--) {
                     migration.add(
                             i < 12
-                                    ? TEMPLATES.get(random.nextInt(8))
+                                    ? TEMPLATES.get(random.nextInt(9))
                                     : switch (random.nextInt(12)) {
                                         case 0 -> random.nextBoolean() ? "SAVEPOINT s" : "ROLLBACK TO s";
                                         case 1, 2, 3, 4, 5 -> TEMPLATES.get(random.nextInt(TEMPLATES.size()));
@@ -347,7 +359,8 @@ class RandomDdlTest {
                 case "v" -> query(tarn, RELATIONS + "('v')");
                 case "q" -> query(tarn, RELATIONS + "('S')");
                 case "i" -> query(tarn, RELATIONS + "('i')");
-                case "f" -> query(tarn, "SELECT oid::regproc FROM pg_proc WHERE oid >= 16384");
+                case "f" -> query(tarn, "SELECT oid::regproc FROM pg_proc WHERE oid >= 16384 AND prorettype <> 2279");
+                case "G" -> query(tarn, "SELECT oid::regproc FROM pg_proc WHERE oid >= 16384 AND prorettype = 2279");
                 case "e" -> query(tarn, TYPES + "('e')");
                 case "d" -> query(tarn, TYPES + "('d')");
                 case "y" -> query(tarn, TYPES + "('e', 'd')");

@@ -26,7 +26,10 @@ final class CatalogCommands {
 
     /** A constraint or an index in the output of SHOW CREATE TABLE. */
     private static final Pattern DETAIL =
-            Pattern.compile("(?m)^(?:    |ALTER TABLE .*? ADD |CREATE )((?:CONSTRAINT|(?:UNIQUE )?INDEX) .*?)[,;]?$");
+            Pattern.compile("(?m)^(?:    |ALTER TABLE .*? ADD |CREATE )((?:CONSTRAINT(?! TRIGGER)|(?:UNIQUE )?INDEX) .*?)[,;]?$");
+
+    /** A trigger, or a change to its state, in that output. */
+    private static final Pattern TRIGGER = Pattern.compile("(?m)^(?:CREATE|ALTER TABLE .*?) ((?:CONSTRAINT |DISABLE |ENABLE \\w+ )?TRIGGER .*?);?$");
 
     private final Client client;
     private final Output output;
@@ -67,10 +70,15 @@ final class CatalogCommands {
             return;
         }
         List<String> script = client.strings("SHOW CREATE TABLE " + name);
-        StringJoiner details = new StringJoiner("\n    ", "Indexes and constraints:\n    ", "\n\n").setEmptyValue("");
-        DETAIL.matcher(String.join("\n", script)).results().forEach(match -> details.add(match.group(1)));
-        String text = script.get(0).startsWith("CREATE VIEW") ? script.get(0) + "\n\n" : details.toString();
+        String definition = script.get(0).startsWith("CREATE VIEW") ? script.get(0) + "\n\n" : section("Indexes and constraints", DETAIL, script);
+        String text = definition + section("Triggers", TRIGGER, script);
         output.write((out, screen) -> out.write(Screen.printable(text)));
+    }
+
+    private static String section(String title, Pattern item, List<String> script) {
+        StringJoiner items = new StringJoiner("\n    ", title + ":\n    ", "\n\n").setEmptyValue("");
+        item.matcher(String.join("\n", script)).results().forEach(match -> items.add(match.group(1)));
+        return items.toString();
     }
 
     /** Returns a filter for names with an optional schema and the wildcards {@code *} and {@code ?}. */
