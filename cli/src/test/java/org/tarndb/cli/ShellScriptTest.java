@@ -223,9 +223,15 @@ class ShellScriptTest {
                     CONSTRAINT t_pkey PRIMARY KEY (id)
                     UNIQUE INDEX t_name ON public.t (name DESC) WHERE id > 0
 
+                Triggers:
+                    TRIGGER z BEFORE UPDATE ON public.t FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()
+                    DISABLE TRIGGER z
+
                 """, csv("""
                 CREATE TABLE t (id int PRIMARY KEY, name varchar(5) DEFAULT 'x');
                 CREATE UNIQUE INDEX t_name ON t (name DESC) WHERE id > 0 ONLINE;
+                CREATE TRIGGER z BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger();
+                ALTER TABLE t DISABLE TRIGGER z;
                 CREATE SCHEMA s;
                 CREATE TABLE s."Other" (a int);
                 \\dt s.o*

@@ -88,7 +88,9 @@ class TriggerTest {
                     column(connection, LOG + " WHERE n IN (1, 10000, 10001, 10002, 20001, 20002)"));
 
             run(connection, "DELETE FROM t WHERE id > 500; ALTER TABLE t SET (engine = 'memory')");
-            assertState("53200", () -> run(connection, "DO 'BEGIN FOR i IN 1..20 LOOP UPDATE t SET id = id; END LOOP; END'"));
+            assertState(
+                    "53200",
+                    () -> run(connection, "DO 'BEGIN FOR i IN 1..20 LOOP UPDATE t SET id = id; END LOOP; END'"));
             assertEquals(500, run(connection, "UPDATE t SET id = id"));
         }
     }

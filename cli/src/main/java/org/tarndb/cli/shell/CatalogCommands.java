@@ -25,11 +25,12 @@ final class CatalogCommands {
             WHERE nspname <> 'pg_catalog' AND NOT pg_is_other_temp_schema(n.oid) ORDER BY 1, 2, 4""";
 
     /** A constraint or an index in the output of SHOW CREATE TABLE. */
-    private static final Pattern DETAIL =
-            Pattern.compile("(?m)^(?:    |ALTER TABLE .*? ADD |CREATE )((?:CONSTRAINT(?! TRIGGER)|(?:UNIQUE )?INDEX) .*?)[,;]?$");
+    private static final Pattern DETAIL = Pattern.compile(
+            "(?m)^(?:    |ALTER TABLE .*? ADD |CREATE )((?:CONSTRAINT(?! TRIGGER)|(?:UNIQUE )?INDEX) .*?)[,;]?$");
 
     /** A trigger, or a change to its state, in that output. */
-    private static final Pattern TRIGGER = Pattern.compile("(?m)^(?:CREATE|ALTER TABLE .*?) ((?:CONSTRAINT |DISABLE |ENABLE \\w+ )?TRIGGER .*?);?$");
+    private static final Pattern TRIGGER =
+            Pattern.compile("(?m)^(?:CREATE|ALTER TABLE .*?) ((?:CONSTRAINT |DISABLE |ENABLE \\w+ )?TRIGGER .*?);?$");
 
     private final Client client;
     private final Output output;
@@ -70,7 +71,9 @@ final class CatalogCommands {
             return;
         }
         List<String> script = client.strings("SHOW CREATE TABLE " + name);
-        String definition = script.get(0).startsWith("CREATE VIEW") ? script.get(0) + "\n\n" : section("Indexes and constraints", DETAIL, script);
+        String definition = script.get(0).startsWith("CREATE VIEW")
+                ? script.get(0) + "\n\n"
+                : section("Indexes and constraints", DETAIL, script);
         String text = definition + section("Triggers", TRIGGER, script);
         output.write((out, screen) -> out.write(Screen.printable(text)));
     }

@@ -127,6 +127,12 @@ class ClusterTest {
             assertFails("25006", cluster.address(leader), () -> cluster.run(follower, sql));
         }
         assertFails("42P01", "scratch", () -> cluster.run(follower, "TABLE scratch"));
+        cluster.run(leader, """
+                CREATE TABLE k (id int PRIMARY KEY INITIALLY DEFERRED, n int); INSERT INTO k VALUES (1, 0), (2, 0);
+                CREATE FUNCTION bump() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN new.n := new.n + old.id; RETURN new; END';
+                CREATE TRIGGER bump BEFORE UPDATE ON k FOR EACH ROW EXECUTE FUNCTION bump()""");
+        cluster.run(leader, "UPDATE k SET id = 2 WHERE id = 1; UPDATE k SET id = 1 WHERE n = 0");
+        assertEquals("2 1", cluster.run(follower, "SELECT string_agg(n::text, ' ' ORDER BY id) FROM k"));
         cluster.run(leader, "CREATE DOMAIN d AS int; CREATE VIEW zero AS SELECT 0::d; ALTER TABLE m ALTER x TYPE d");
         cluster.run(leader, "ALTER DOMAIN d ADD CONSTRAINT positive CHECK (VALUE > 0); ALTER DOMAIN d RENAME TO e");
         assertEquals("e", cluster.run(follower, "SELECT pg_typeof(x) FROM m"));

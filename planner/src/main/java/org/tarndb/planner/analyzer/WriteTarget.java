@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.storage.catalog.TriggerDef.Event;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -57,7 +57,9 @@ public record WriteTarget(
      */
     public static WriteTarget of(QualifiedName name, Set<Event> events, QueryPlanner planner) {
         NameResolver names = planner.context().names();
-        return names.find(name) instanceof ViewDef view ? of(view, events, planner, name) : of(names.requireTable(name));
+        return names.find(name) instanceof ViewDef view
+                ? of(view, events, planner, name)
+                : of(names.requireTable(name));
     }
 
     private static WriteTarget of(ViewDef view, Set<Event> events, QueryPlanner planner, Node node) {
@@ -73,7 +75,8 @@ public record WriteTarget(
                                     + " HAVING, LIMIT, OFFSET, set operations, or aggregate, window or set-returning functions.");
         }
         if (events.stream().anyMatch(view::hasInsteadOf)) {
-            throw StatementErrors.unsupported("MERGE into a view that has INSTEAD OF triggers for only some actions", node);
+            throw StatementErrors.unsupported(
+                    "MERGE into a view that has INSTEAD OF triggers for only some actions", node);
         }
         SchemaObject source = context.names().catalog().object(view.source().relationId());
         context.enter();

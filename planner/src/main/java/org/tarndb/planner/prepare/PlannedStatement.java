@@ -1,6 +1,5 @@
 package org.tarndb.planner.prepare;
 
-import org.tarndb.storage.catalog.ViewDef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +25,7 @@ import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
@@ -87,7 +87,7 @@ public record PlannedStatement(
         }
         planned.collectAssumptions(plan.operators(), view);
         planned.targets.removeIf(table -> view.catalog().object(table.id()) instanceof ViewDef); // It is a source.
-planned.sources.removeAll(planned.targets);
+        planned.sources.removeAll(planned.targets);
         return planned;
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.system;
 
-import org.tarndb.storage.catalog.TriggerDef;
 import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
 import static org.tarndb.storage.type.SqlType.BIGINT;
@@ -37,6 +36,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.CompositeDef;

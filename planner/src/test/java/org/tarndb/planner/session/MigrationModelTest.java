@@ -147,7 +147,8 @@ class MigrationModelTest {
             this.faults = faults;
             this.online = online;
             this.random = new Random(new Random(seed).nextLong());
-            this.workload = new MigrationWorkload(random, !faults || random.nextBoolean(), seed % 3 == 0, online, triggers);
+            this.workload =
+                    new MigrationWorkload(random, !faults || random.nextBoolean(), seed % 3 == 0, online, triggers);
         }
 
         String outcomes() {

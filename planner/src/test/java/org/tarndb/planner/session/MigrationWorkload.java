@@ -20,7 +20,7 @@ final class MigrationWorkload {
             "CREATE TABLE u " + columns(2),
             "INSERT INTO t (id, a) VALUES (10, 'p'), (11, 'q'), (12, 'r')",
             "INSERT INTO u (id, a) VALUES (20, 'x'), (21, 'y'), (22, 'z')");
-    
+
     /** Triggers that change each updated row, and log each change at once and again at the commit. */
     private static final List<String> TRIGGERS = List.of(
             "CREATE TABLE log (id text)",
@@ -111,7 +111,7 @@ final class MigrationWorkload {
 
     final List<Program> programs = new ArrayList<>();
     final List<String> setup = new ArrayList<>(SETUP);
-private final Random random;
+    private final Random random;
     private final boolean readCommitted;
     private final boolean copies;
     private int lastValue = 2;

@@ -126,7 +126,10 @@ public record ViewDef(
 
     /** Returns a table that stands for the view in a plan that passes its rows to INSTEAD OF triggers. */
     public TableDef asTable() {
-        return TableDef.builder(id, name).columns(columns).triggers(triggers, List.of()).build();
+        return TableDef.builder(id, name)
+                .columns(columns)
+                .triggers(triggers, List.of())
+                .build();
     }
 
     /** Returns whether a relation accepts INSERT and UPDATE. */

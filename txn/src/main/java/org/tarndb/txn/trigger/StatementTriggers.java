@@ -50,6 +50,10 @@ public final class StatementTriggers {
     /** The foreign key work of the row that is being written. */
     private final List<SpillQueue.Item<Step>> keySteps = new ArrayList<>();
 
+    /** The operations that have ended while another was open, as a statement in WITH does. */
+    private final List<Operation> ended = new ArrayList<>();
+
+    private int openOperations;
     private SpillQueue<Step> steps;
     private long heapBytes;
 
@@ -69,6 +73,7 @@ public final class StatementTriggers {
         Operation operation = operations.computeIfAbsent(
                 List.of(relation.id(), event, assigned, isAction),
                 key -> new Operation(relation, event, Set.copyOf(assigned), isAction));
+        openOperations++;
         operation.begin();
         return operation;
     }
@@ -285,8 +290,17 @@ public final class StatementTriggers {
             queueKeySteps();
         }
 
-        /** Queues the AFTER STATEMENT triggers, in place of any that the batch has already queued. */
+        /** Ends the change. Its AFTER STATEMENT triggers follow the row triggers of all open operations. */
         public void end() {
+            ended.add(this);
+            if (--openOperations == 0) {
+                ended.forEach(Operation::afterStatement);
+                ended.clear();
+            }
+        }
+
+        /** Queues the AFTER STATEMENT triggers, in place of any that the batch has already queued. */
+        private void afterStatement() {
             batch.ends++;
             for (TriggerDef trigger : afterStatement) {
                 if (test(trigger, column -> null)) {

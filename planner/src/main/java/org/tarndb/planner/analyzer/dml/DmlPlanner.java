@@ -1,15 +1,12 @@
 package org.tarndb.planner.analyzer.dml;
 
-import java.util.EnumSet;
-import java.util.Set;
-import org.tarndb.parser.ast.statement.Merge.MergeAction;
-import org.tarndb.storage.catalog.TriggerDef.Event;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -33,6 +30,7 @@ import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.Insert.ConflictClause;
 import org.tarndb.parser.ast.statement.Merge;
+import org.tarndb.parser.ast.statement.Merge.MergeAction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.parser.ast.statement.WithStatement;
@@ -60,6 +58,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.catalog.ViewDef.CheckOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
@@ -290,14 +289,14 @@ public final class DmlPlanner {
             actions = bindActions.apply(scope, binder);
             bindReturning(scope, operation);
             if (relation.triggeredView() != null) {
-return scope.sourceColumnsAndRow(table);
-}
-recheck = scope.recheck();
+                return scope.sourceColumnsAndRow(table);
+            }
+            recheck = scope.recheck();
             return scope.sourceColumns();
         });
         if (recheck != null) {
-planner.planRecheck(recheck);
-}
+            planner.planRecheck(recheck);
+        }
         return finish(operation, source);
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer.dml;
 
-import org.tarndb.storage.catalog.TableDef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +15,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /** The names that a data-modifying statement can use, and their translation to a {@link ModifyLayout}. */

@@ -1,10 +1,9 @@
 package org.tarndb.planner.analyzer.query;
 
-import java.util.Collections;
-import org.tarndb.planner.expr.Literal;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +41,7 @@ import org.tarndb.planner.exec.scan.ParameterScan;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.function.Variables;
@@ -152,7 +152,9 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
 
     private FromItem scan(WriteTarget target, NamedTable node) {
         ViewDef triggered = target.triggeredView();
-        RelNode rows = triggered == null ? environment.compilation().scan(new CatalogTable(target.table(), null)) : asScan(triggered);
+        RelNode rows = triggered == null
+                ? environment.compilation().scan(new CatalogTable(target.table(), null))
+                : asScan(triggered);
         for (WriteTarget level : target.views()) {
             rows = environment.subqueries().filter(rows, level.condition());
             rows = level.view().isSecurityBarrier() ? OperatorRel.barrier(rows) : rows;

@@ -1,7 +1,5 @@
 package org.tarndb.planner.command.copy;
 
-import org.tarndb.storage.catalog.ViewDef;
-import org.tarndb.storage.catalog.TriggerDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
@@ -29,6 +27,8 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 
 /** Planner for COPY. */
@@ -41,7 +41,11 @@ public final class CopyPlanner {
         if (name == null) {
             return copyTo(node, queries.apply(Objects.requireNonNull(node.query())));
         }
-        ViewDef view = node.from() && context.names().find(name) instanceof ViewDef found && found.hasInsteadOf(TriggerDef.Event.INSERT) ? found : null;
+        ViewDef view = node.from()
+                        && context.names().find(name) instanceof ViewDef found
+                        && found.hasInsteadOf(TriggerDef.Event.INSERT)
+                ? found
+                : null;
         TableDef table = view != null ? view.asTable() : context.names().requireTable(name);
         TargetTable target = new TargetTable(table, context);
         List<Integer> ordinals = target.ordinals(node.columns()).stream()

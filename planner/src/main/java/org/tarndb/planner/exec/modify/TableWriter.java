@@ -1,7 +1,5 @@
 package org.tarndb.planner.exec.modify;
 
-import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.ViewDef;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -17,8 +15,10 @@ import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableModify.OnConflict;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -38,11 +38,11 @@ public final class TableWriter {
 
     private final TableModify plan;
     private final TableDef table;
-    
-/** The view whose INSTEAD OF triggers receive the rows, for which {@link #table} only stands, or null. */
-private final @Nullable ViewDef view;
 
-private final RowWriter rows;
+    /** The view whose INSTEAD OF triggers receive the rows, for which {@link #table} only stands, or null. */
+    private final @Nullable ViewDef view;
+
+    private final RowWriter rows;
     private final PooledContext context;
     /** The values that expressions have computed for the current row. */
     private final Reservation valueMemory;
@@ -59,12 +59,16 @@ private final RowWriter rows;
     public TableWriter(TableModify plan, StatementScope scope, PooledContext context) {
         this.plan = plan;
         this.table = plan.target().table();
-        this.view = !table.triggers().isEmpty() && scope.view().catalog().object(table.id()) instanceof ViewDef found ? found : null;
-this.rows = scope.rows();
+        this.view = !table.triggers().isEmpty() && scope.view().catalog().object(table.id()) instanceof ViewDef found
+                ? found
+                : null;
+        this.rows = scope.rows();
         this.context = context;
         this.valueMemory = context.memory().newReservation();
         OnConflict onConflict = plan.onConflict();
-        this.upsert = onConflict == null || view != null ? null : rows.upsert(table, onConflict.arbiters(), onConflict.updateMode());
+        this.upsert = onConflict == null || view != null
+                ? null
+                : rows.upsert(table, onConflict.arbiters(), onConflict.updateMode());
         this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), context.memory());
         this.current = new CurrentRow(table, rows);
         this.triggers = table.triggers().isEmpty() ? null : beginTriggers(plan, view != null ? view : table, rows);
@@ -74,7 +78,8 @@ this.rows = scope.rows();
     }
 
     /** Fires the BEFORE STATEMENT triggers, even for the kinds of change that will affect no row. */
-    private static Map<Action.Kind, StatementTriggers.Operation> beginTriggers(TableModify plan, SchemaObject relation, RowWriter rows) {
+    private static Map<Action.Kind, StatementTriggers.Operation> beginTriggers(
+            TableModify plan, SchemaObject relation, RowWriter rows) {
         Map<Action.Kind, Set<Integer>> assigned = new EnumMap<>(Action.Kind.class);
         if (plan.operation() == Operation.INSERT) {
             assigned.put(Action.Kind.INSERT, new HashSet<>());
@@ -141,7 +146,8 @@ this.rows = scope.rows();
         current.source = source;
         current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
         if (view != null && current.oldRow != null) {
-            current.viewRow = Arrays.copyOfRange(source, source.length - table.columns().size(), source.length);
+            current.viewRow =
+                    Arrays.copyOfRange(source, source.length - table.columns().size(), source.length);
         }
         for (Action action : plan.actions()) {
             context.cancellation().throwIfCancelled();
@@ -171,7 +177,8 @@ this.rows = scope.rows();
     }
 
     /** Passes a change to the INSTEAD OF triggers, whose result is the row that RETURNING shows. */
-    private void fireInstead(Action.Kind kind, @Nullable Object @Nullable [] old, @Nullable Object @Nullable [] values) {
+    private void fireInstead(
+            Action.Kind kind, @Nullable Object @Nullable [] old, @Nullable Object @Nullable [] values) {
         StatementTriggers.Operation instead = beforeRowTriggers(kind);
         @Nullable Object[] result = instead == null ? values : instead.beforeRow(old, values);
         if (result != null || instead == null) {
@@ -194,10 +201,10 @@ this.rows = scope.rows();
         current.oldRow = null;
         current.newValues = values;
         if (view != null) {
-fireInstead(Action.Kind.INSERT, null, values);
-return;
-}
-StatementTriggers.Operation before = beforeRowTriggers(Action.Kind.INSERT);
+            fireInstead(Action.Kind.INSERT, null, values);
+            return;
+        }
+        StatementTriggers.Operation before = beforeRowTriggers(Action.Kind.INSERT);
         if (before != null && fire(before, null, values) == null) {
             return;
         }
@@ -360,8 +367,8 @@ StatementTriggers.Operation before = beforeRowTriggers(Action.Kind.INSERT);
         private Action.Kind kind = Action.Kind.INSERT;
         private byte @Nullable [] oldRow;
 
-/** The values of {@link #oldRow} if it is a row of a view. */
-private @Nullable Object @Nullable [] viewRow;
+        /** The values of {@link #oldRow} if it is a row of a view. */
+        private @Nullable Object @Nullable [] viewRow;
 
         private @Nullable Object @Nullable [] newValues;
 
@@ -383,7 +390,9 @@ private @Nullable Object @Nullable [] viewRow;
                 return ordinal == marker ? Boolean.TRUE : newValue(ordinal);
             }
             if (image != ModifyLayout.NEW && oldRow != null) {
-                return ordinal == marker ? Boolean.TRUE : viewRow != null ? viewRow[ordinal] : rows.read(table, oldRow, ordinal);
+                return ordinal == marker
+                        ? Boolean.TRUE
+                        : viewRow != null ? viewRow[ordinal] : rows.read(table, oldRow, ordinal);
             }
             return null;
         }

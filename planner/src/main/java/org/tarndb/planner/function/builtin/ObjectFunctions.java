@@ -1,6 +1,5 @@
 package org.tarndb.planner.function.builtin;
 
-import org.tarndb.storage.catalog.TriggerDef.Event;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -30,6 +29,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.codec.RowLayout;
@@ -243,7 +243,9 @@ final class ObjectFunctions implements FunctionLibrary {
                             boolean updatable = ViewDef.isUpdatable(relation, catalog);
                             return (updatable || hasInsteadOf(a, Event.UPDATE) ? 4L : 0L)
                                     + (updatable || hasInsteadOf(a, Event.INSERT) ? 8L : 0L)
-                                    + (ViewDef.isDeletable(relation, catalog) || hasInsteadOf(a, Event.DELETE) ? 16L : 0L);
+                                    + (ViewDef.isDeletable(relation, catalog) || hasInsteadOf(a, Event.DELETE)
+                                            ? 16L
+                                            : 0L);
                         })
                 .stable();
         d.scalar(
@@ -253,14 +255,19 @@ final class ObjectFunctions implements FunctionLibrary {
                             SchemaObject relation = withRows(a);
                             int ordinal = relation == null ? -1 : relation.ordinalOfNumber(a.integer(1));
                             return ViewDef.tableColumn(
-                                            relation, ordinal, objects(a).catalog()) != null || (ordinal >= 0 && hasInsteadOf(a, Event.UPDATE) && hasInsteadOf(a, Event.DELETE));
+                                                    relation,
+                                                    ordinal,
+                                                    objects(a).catalog())
+                                            != null
+                                    || (ordinal >= 0 && hasInsteadOf(a, Event.UPDATE) && hasInsteadOf(a, Event.DELETE));
                         })
                 .stable();
     }
 
     /** Tests for an INSTEAD OF trigger if the last argument, {@code include_triggers}, is true. */
     private static boolean hasInsteadOf(Arguments a, Event event) {
-        return a.bool(a.count() - 1) && ViewDef.hasInsteadOf(withRows(a), event, objects(a).catalog());
+        return a.bool(a.count() - 1)
+                && ViewDef.hasInsteadOf(withRows(a), event, objects(a).catalog());
     }
 
     private static @Nullable SchemaObject withRows(Arguments a) {
