@@ -45,6 +45,8 @@ class CatalogLookupTest {
                 CREATE INDEX child_code ON child (lower(code)) WHERE n > 0;
                 CREATE TABLE other.parent (id int PRIMARY KEY REFERENCES public.parent, CONSTRAINT shared CHECK (id > 0));
                 CREATE TABLE _child (id int PRIMARY KEY);
+                CREATE FUNCTION pass() RETURNS trigger AS 'BEGIN RETURN NEW; END' LANGUAGE plpgsql;
+                CREATE TRIGGER passes BEFORE UPDATE OF n ON child FOR EACH ROW EXECUTE FUNCTION pass();
                 CREATE VIEW codes AS SELECT code, 'sad'::mood AS mood FROM parent, pg_namespace;
                 CREATE TEMPORARY TABLE scratch (id int PRIMARY KEY);
                 ALTER TABLE _child RENAME TO _renamed;
