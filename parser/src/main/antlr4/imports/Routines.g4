@@ -4,6 +4,8 @@ parser grammar Routines;
 routineStatement
     : CREATE (OR REPLACE)? (FUNCTION | PROCEDURE) qualifiedName routineParameters routineResult? routineOption*
         routineBody?                                                                  # createRoutine
+    | CREATE (OR REPLACE)? AGGREGATE qualifiedName routineParameters
+      LPAREN aggregateOption (COMMA aggregateOption)* RPAREN                          # createAggregate
     | ALTER routineKind routineName
         (routineOption+ RESTRICT? | (RENAME TO | SET SCHEMA) identifier | OWNER TO userName) # alterRoutine
     | DROP routineKind ifExists? routineName (COMMA routineName)* dropBehavior?       # dropRoutine
@@ -12,7 +14,11 @@ routineStatement
     ;
 
 routineKind
-    : FUNCTION | PROCEDURE | ROUTINE
+    : FUNCTION | PROCEDURE | ROUTINE | AGGREGATE
+    ;
+
+aggregateOption
+    : identifier (EQUAL (STRING | MINUS? EXACT_NUMBER | typeName))?
     ;
 
 routineName

@@ -17,7 +17,7 @@ final class UnsupportedFeatures {
     private static final int CONTEXT_TOKENS = 12;
 
     private static final String OBJECTS =
-            "(ACCESS METHOD|AGGREGATE|CAST|COLLATION|CONVERSION|DATABASE|DEFAULT PRIVILEGES|EVENT TRIGGER"
+            "(ACCESS METHOD|CAST|COLLATION|CONVERSION|DATABASE|DEFAULT PRIVILEGES|EVENT TRIGGER"
                     + "|EXTENSION|FOREIGN DATA WRAPPER|FOREIGN TABLE|GROUP|LANGUAGE|LARGE OBJECT"
                     + "|MATERIALIZED VIEW|OPERATOR|POLICY|RULE|SERVER|STATISTICS"
                     + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|USER MAPPING)";
@@ -35,6 +35,7 @@ final class UnsupportedFeatures {
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ \\(", "a column privilege"),
             new Feature("(GRANT|REVOKE) .* ON (TYPE|DOMAIN|LANGUAGE)", "$1 ON $2"),
             new Feature("ALTER (USER|ROLE) \\S+ (SET|RESET|IN DATABASE)", "ALTER $1 ... $2"),
+            new Feature("CREATE (OR REPLACE )?AGGREGATE", "this form of CREATE AGGREGATE"),
             new Feature("COMMENT ON ROLE", "COMMENT ON ROLE"),
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS RANGE", "a range type"));
 

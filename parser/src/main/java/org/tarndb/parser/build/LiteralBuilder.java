@@ -43,7 +43,11 @@ final class LiteralBuilder {
             case TarnLexer.NATIONAL_STRING ->
                 new Cast(
                         new Literal.StringLiteral(unquote(first), position), TypeName.of("bpchar", position), position);
-            case TarnLexer.BIT_STRING, TarnLexer.HEX_STRING -> throw source.unsupported(context, "type bit");
+            case TarnLexer.BIT_STRING, TarnLexer.HEX_STRING ->
+                new Cast(
+                        new Literal.StringLiteral(first.getText().replace("'", ""), position),
+                        TypeName.of("bit", position),
+                        position);
             default -> throw new IllegalStateException("unexpected literal token: " + first);
         };
     }

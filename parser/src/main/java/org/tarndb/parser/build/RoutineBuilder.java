@@ -1,5 +1,11 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.ast.statement.AggregateBody;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.Cast;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -65,6 +71,61 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
                 options(context.routineOption()),
                 body,
                 source.position(context));
+    }
+
+    /** Builds a routine whose body has the form that {@link AggregateBody} describes. */
+    @Override
+    public Statement visitCreateAggregate(TarnParser.CreateAggregateContext context) {
+        Position position = source.position(context);
+        Map<String, TypeName> names = new HashMap<>();
+        Expression initial = new Literal.NullLiteral(position);
+        for (TarnParser.AggregateOptionContext option : context.aggregateOption()) {
+            String key = builders.names.identifier(option.identifier()).text();
+            if (key.equals("initcond") && option.EQUAL() != null && option.typeName() == null) {
+                initial = new Literal.StringLiteral(
+                        option.STRING() != null
+                                ? LiteralBuilder.unquote(option.STRING())
+                                : (option.MINUS() == null ? "" : "-") + option.EXACT_NUMBER().getText(),
+                        position);
+            } else if (key.matches("sfunc|stype|finalfunc") && option.typeName() != null) {
+                names.put(key, builders.types.type(option.typeName()));
+            } else if (!key.matches("parallel|sspace")) { // These options only affect the choice of a plan.
+                throw source.unsupported(option, "this form of aggregate option " + key);
+            }
+        }
+        TypeName state = names.get("stype");
+        TypeName step = names.get("sfunc");
+        TypeName finish = names.get("finalfunc");
+        if (state == null || step == null) {
+            throw ParseException.of("42P13", position, "aggregate sfunc and stype must be specified");
+        }
+        List<RoutineParameter> parameters = parameters(context.routineParameters());
+        List<Expression> arguments = new ArrayList<>(List.of(new Cast(initial, state, position)));
+        for (RoutineParameter parameter : parameters) {
+            if (parameter.mode() != Mode.IN
+                    || parameter.ofColumn()
+                    || parameter.defaultValue() != null
+                    || parameter.type().builtinName().matches("any(element|array|nonarray|enum|compatible.*)?|record")) {
+                throw source.unsupported(context.routineParameters(), "this kind of aggregate parameter");
+            }
+            arguments.add(new Cast(new Literal.NullLiteral(position), parameter.type(), position));
+        }
+        if (parameters.isEmpty() || state.builtinName().equals("internal")) {
+            throw source.unsupported(context, "an aggregate without parameters or with an internal state");
+        }
+        Expression call = FunctionCall.of(step.name(), arguments);
+        Statement body = Select.of(
+                List.of(finish == null ? call : FunctionCall.of(finish.name(), List.of(call))), List.of(), null, position);
+        return new CreateRoutine(
+                ObjectType.AGGREGATE,
+                builders.names.qualified(context.qualifiedName()),
+                context.REPLACE() != null,
+                List.copyOf(parameters),
+                null,
+                false,
+                List.of(),
+                new CreateRoutine.Body(false, List.of(body), position),
+                position);
     }
 
     private CreateRoutine.Body body(TarnParser.RoutineBodyContext context) {

@@ -75,13 +75,13 @@ final class TypeBuilder {
                 : interval(context.intervalQualifier(), context.typeArguments(), source.position(context));
     }
 
-    /** Builds a type other than an interval. If {@code defaultLength} is true, CHAR means CHAR(1). */
+    /** Builds a type other than an interval. If {@code defaultLength} is true, CHAR and BIT have length 1. */
     private TypeName simple(SimpleTypeContext context, boolean defaultLength) {
         Position position = source.position(context);
         List<Integer> modifiers = modifiers(context.typeArguments());
         if (context.functionName() == null) {
             String name = keywordName(context);
-            boolean impliesLengthOne = defaultLength && name.equals("bpchar") && modifiers.isEmpty();
+            boolean impliesLengthOne = defaultLength && (name.equals("bpchar") || name.equals("bit")) && modifiers.isEmpty();
             return builtin(name, impliesLengthOne ? List.of(1) : modifiers, null, position);
         }
         QualifiedName name = NameBuilder.withoutCatalogSchema(names.called(context.functionName()));

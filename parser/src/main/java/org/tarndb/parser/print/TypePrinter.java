@@ -30,6 +30,7 @@ final class TypePrinter {
             case "int8" -> "BIGINT";
             case "float4" -> "REAL";
             case "float8" -> "DOUBLE PRECISION";
+            case "bit" -> type.modifiers().isEmpty() ? "\"bit\"" : "BIT"; // BIT means BIT(1).
             case "bpchar" -> type.modifiers().isEmpty() ? null : "CHAR";
             case "numeric", "varchar", "text", "date", "time", "timestamp", "timestamptz", "interval", "uuid" ->
                 name.toUpperCase(Locale.ROOT);

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.RoutineDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -363,7 +364,10 @@ public final class ExpressionBinder {
         if (result == null) {
             throw kind.notAllowedIn(clause, node);
         }
-        if (context.coercer().routineOf(node.name()) != null) {
+        RoutineDef routine = context.coercer().routineOf(node.name());
+        if (routine != null && routine.isAggregate()) {
+            return AggregateBinder.bind(routine, result, context);
+        } else if (routine != null) {
             RoutineBinder.requireDefinedResult(result.type(), node);
         }
         setReturningCalls += kind == CallKind.SET_RETURNING ? 1 : 0;

@@ -173,7 +173,7 @@ public final class RoutineBinder {
     }
 
     private static @Nullable CallKind kindOf(RoutineDef routine) {
-        return routine.returnsSet() ? CallKind.SET_RETURNING : null;
+        return routine.isAggregate() ? CallKind.AGGREGATE : routine.returnsSet() ? CallKind.SET_RETURNING : null;
     }
 
     private @Nullable RoutineMatch choose(List<Expr> values, boolean procedure) {

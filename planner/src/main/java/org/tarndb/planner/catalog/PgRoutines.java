@@ -1,5 +1,8 @@
 package org.tarndb.planner.catalog;
 
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.AggregateBody;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
@@ -94,7 +97,7 @@ public final class PgRoutines {
     public static @Nullable String sqlBody(RoutineDef routine) {
         List<ScriptStatement> statements = ScriptSplitter.split(routine.body().text());
         return switch (routine.form()) {
-            case STRING -> null;
+            case STRING, AGGREGATE -> null;
             case RETURN -> "RETURN " + routine.body().text().substring("SELECT ".length());
             case ATOMIC ->
                 statements.stream()
@@ -107,8 +110,16 @@ public final class PgRoutines {
     public static String definition(RoutineDef routine, boolean orReplace, Function<ColumnDef, String> types) {
         ObjectName name = routine.name();
         StringBuilder sql = new StringBuilder(orReplace ? "CREATE OR REPLACE " : "CREATE ")
-                .append(routine.kind() + " " + (name.isTemporary() ? "pg_temp" : quote(name.schema())))
-                .append("." + quote(name.name()) + "(" + arguments(routine, true, types) + ")\n")
+                .append((routine.isAggregate() ? "AGGREGATE" : routine.kind()) + " ")
+                .append(name.isTemporary() ? "pg_temp" : quote(name.schema()))
+                .append("." + quote(name.name()) + "(" + arguments(routine, true, types) + ")\n");
+        if (routine.isAggregate()) {
+            AggregateBody body = AggregateBody.of(new SqlParser().parse(routine.body().text()));
+            return sql + " (SFUNC = " + print(body.step().name()) + ", STYPE = " + SqlPrinter.print(body.initial().type())
+                    + (body.initialText() == null ? "" : ", INITCOND = " + quoteLiteral(body.initialText()))
+                    + (body.finish() == null ? "" : ", FINALFUNC = " + print(body.finish().name())) + ")\n";
+        }
+        sql
                 .append(routine.procedure() ? "" : " RETURNS " + result(routine, types) + "\n")
                 .append(" LANGUAGE " + routine.language() + "\n");
         RoutineDef.Attributes actual = routine.attributes();
@@ -132,6 +143,10 @@ public final class PgRoutines {
             tag += "x";
         }
         return sql + "AS " + tag + "$" + routine.body().text() + tag + "$\n";
+    }
+
+    private static String print(QualifiedName name) {
+        return name.texts().stream().map(Identifiers::quote).collect(Collectors.joining("."));
     }
 
     private static String setting(String name, String value) {

@@ -7,7 +7,7 @@ import org.tarndb.planner.function.Function.Volatility;
 public sealed interface CompositeExpr extends Expr
         permits AnyElement,
                 DomainCheck,
-                FieldChecks,
+                FieldChecks, Fold,
                 KeyLimit,
                 Let,
                 Let.Variable,

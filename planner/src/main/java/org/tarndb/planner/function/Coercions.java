@@ -74,6 +74,7 @@ public final class Coercions {
     private static Context requiredContext(TypeKind from, TypeKind to) {
         if (from == TypeKind.UNKNOWN
                 || (from.isCharacter() && to.isCharacter())
+                || (from.isBitString() && to.isBitString())
                 || (from == TypeKind.OID_ALIAS && to == TypeKind.BIGINT)) {
             return Context.IMPLICIT;
         }
@@ -158,6 +159,6 @@ public final class Coercions {
         if (kind.isDateTime() || kind == TypeKind.TIME) {
             return TypeKind.TIMESTAMP_WITH_TIME_ZONE;
         }
-        return kind.isCharacter() ? TypeKind.TEXT : kind;
+        return kind.isCharacter() ? TypeKind.TEXT : kind.isBitString() ? TypeKind.VARBIT : kind;
     }
 }

@@ -50,6 +50,9 @@ public record ComparisonType(SqlType target) {
             boolean padded = (a == TypeKind.CHAR || b == TypeKind.CHAR) && a != TypeKind.TEXT && b != TypeKind.TEXT;
             return padded ? SqlType.BPCHAR : SqlType.TEXT;
         }
+        if (a.isBitString() && b.isBitString()) {
+            return SqlType.of(TypeKind.VARBIT);
+        }
         if (b == TypeKind.UNKNOWN || left.unconstrained().equals(right.unconstrained())) {
             return left.unconstrained();
         }

@@ -334,7 +334,7 @@ public final class InformationSchema {
                 })
                 .column(
                         "character_maximum_length int4",
-                        optional(type, t -> t.kind().isCharacter() ? precision(t) : null))
+                        optional(type, t -> t.kind().isCharacter() || t.kind().isBitString() ? precision(t) : null))
                 .column("numeric_precision int4", optional(type, InformationSchema::numericPrecision))
                 .column("numeric_precision_radix int4", optional(type, InformationSchema::radix))
                 .column(

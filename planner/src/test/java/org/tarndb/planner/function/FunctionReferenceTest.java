@@ -19,6 +19,7 @@ class FunctionReferenceTest {
     private static final String MARKER = "<!-- The rest of this page is generated from the function registry. -->\n";
     private static final int WIDTH = 120;
     private static final Map<String, String> HEADINGS = Map.ofEntries(
+            Map.entry("BitStringFunctions", "Bit strings"),
             Map.entry("CoreOperators", "Comparison and arithmetic"),
             Map.entry("AggregateFunctions", "Aggregate and window functions"),
             Map.entry("SystemFunctions", "Conditionals, clock and session"),

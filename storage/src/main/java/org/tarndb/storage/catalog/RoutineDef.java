@@ -41,7 +41,9 @@ public record RoutineDef(
         STRING,
         /** {@code RETURN expression}, which is stored as a SELECT. */
         RETURN,
-        ATOMIC
+        ATOMIC,
+        /** The options of an aggregate, which are stored as a SELECT that calls its functions. */
+        AGGREGATE
     }
 
     /** The direction in which a value is passed. */
@@ -166,6 +168,10 @@ public record RoutineDef(
 
     public boolean returnsTrigger() {
         return result.pseudo == PseudoType.TRIGGER;
+    }
+
+    public boolean isAggregate() {
+        return form == Form.AGGREGATE;
     }
 
     public boolean returnsVoid() {

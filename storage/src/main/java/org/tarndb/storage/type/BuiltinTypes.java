@@ -40,7 +40,7 @@ public final class BuiltinTypes {
     private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(\\d{1,9}))?\\)");
     private static final Pattern UNSUPPORTED =
             Pattern.compile("point|line|lseg|box|path|polygon|circle|tsvector|tsquery"
-                    + "|inet|cidr|macaddr8?|money|(sql)?xml|jsonpath|bit|bit varying|varbit|pg_lsn|[xct]id"
+                    + "|inet|cidr|macaddr8?|money|(sql)?xml|jsonpath|pg_lsn|[xct]id"
                     + "|timetz|time with time zone|time_with_timezone|(int[48]|num|ts|tstz|date)(multi)?range"
                     + "|reg(procedure|config)|(int2|oid)vector|aclitem");
 
@@ -179,11 +179,11 @@ public final class BuiltinTypes {
                     checkRange("precision for type " + name, Math.min(precision, max), 0, max),
                     intervalFields(name));
         }
-        if (name.equals("text") || name.equals("bytea") || !(kind.isCharacter() || kind == TypeKind.BYTEA)) {
+        if (name.equals("text") || name.equals("bytea") || !(kind.isCharacter() || kind == TypeKind.BYTEA || kind.isBitString())) {
             return null;
         }
         int length = checkRange(
-                "length for type " + name, precision, 1, kind == TypeKind.CHAR ? MAX_CHAR_LENGTH : SqlType.MAX_LENGTH);
+                "length for type " + name, precision, 1, kind == TypeKind.CHAR || kind.isBitString() ? MAX_CHAR_LENGTH : SqlType.MAX_LENGTH);
         return SqlType.of(kind == TypeKind.TEXT ? TypeKind.VARCHAR : kind, length, 0);
     }
 

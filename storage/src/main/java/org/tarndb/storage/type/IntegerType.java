@@ -29,6 +29,7 @@ final class IntegerType extends LongType {
         return from.kind().isNumeric()
                 || from.kind() == TypeKind.OID_ALIAS
                 || from.kind() == TypeKind.BOOLEAN
+                || (from.kind() == TypeKind.BIT && kind() != TypeKind.SMALLINT)
                 || from.kind() == TypeKind.BYTEA;
     }
 
@@ -46,6 +47,13 @@ final class IntegerType extends LongType {
         }
         if (value instanceof NamedOid object) {
             return Numbers.checkRange(object.oid(), this);
+        }
+        if (value instanceof String bits) {
+            if (bits.length() > width() * Byte.SIZE) {
+                throw Numbers.outOfRange(value, this);
+            }
+            long number = Long.parseUnsignedLong("0" + bits, 2);
+            return kind() == TypeKind.INTEGER ? (int) number : number;
         }
         if (value instanceof Boolean bool) {
             return bool ? 1L : 0L;

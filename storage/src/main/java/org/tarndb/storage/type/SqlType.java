@@ -152,6 +152,7 @@ public abstract class SqlType {
             case BYTEA -> new ByteaType(precision);
             case DATE, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> new DateTimeType(kind, precision);
             case INTERVAL -> new IntervalType(precision, scale);
+            case BIT, VARBIT -> new BitType(kind, precision);
             case UUID -> new UuidType();
             case OID_ALIAS -> new OidAliasType(OidAlias.values()[scale]);
             case REFCURSOR -> new RefcursorType();

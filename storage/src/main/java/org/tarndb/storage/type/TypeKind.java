@@ -40,6 +40,10 @@ public enum TypeKind {
     INTERVAL("interval", "interval", OBJECT, 'T', 1186, 1187, 16),
     /** {@link java.util.UUID}. */
     UUID("uuid", "uuid", OBJECT, 'U', 2950, 2951, 16),
+    /** {@code String} of the digits 0 and 1. */
+    BIT("bit", "bit", OBJECT, 'V', 1560, 1561, -1),
+    /** {@code String} of the digits 0 and 1. */
+    VARBIT("bit varying", "varbit", OBJECT, 'V', 1562, 1563, -1),
     /** {@code String}: valid JSON text, as it was entered. */
     JSON("json", "json", OBJECT, 'U', 114, 199, -1),
     /** {@code String}: the name of a cursor. */
@@ -115,6 +119,10 @@ public enum TypeKind {
 
     public boolean isCharacter() {
         return this == CHAR || this == VARCHAR || this == TEXT;
+    }
+
+    public boolean isBitString() {
+        return this == BIT || this == VARBIT;
     }
 
     /** Returns whether this is DATE or one of the timestamp types. */

@@ -127,7 +127,7 @@ public final class TypeOids {
             case CHAR, VARCHAR -> base.precision() + HEADER;
             case DECIMAL -> ((base.precision() << 16) | base.scale()) + HEADER;
             case INTERVAL -> (INTERVAL_MASKS.get(base.scale()) << 16) | (base.precision() & NO_PRECISION);
-            default -> base.kind().hasFractionalSeconds() ? base.precision() : -1;
+            default -> base.kind().hasFractionalSeconds() || base.kind().isBitString() ? base.precision() : -1;
         };
     }
 
@@ -142,7 +142,7 @@ public final class TypeOids {
                         case DECIMAL -> SqlType.decimal((modifier - HEADER) >> 16, (short) (modifier - HEADER));
                         case INTERVAL ->
                             SqlType.of(kind, (short) modifier, Math.max(0, INTERVAL_MASKS.indexOf(modifier >> 16)));
-                        default -> kind.hasFractionalSeconds() ? SqlType.of(kind, modifier, 0) : type;
+                        default -> kind.hasFractionalSeconds() || kind.isBitString() ? SqlType.of(kind, modifier, 0) : type;
                     };
         } catch (IllegalArgumentException e) {
             return type;

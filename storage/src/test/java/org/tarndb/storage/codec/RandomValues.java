@@ -37,6 +37,8 @@ public final class RandomValues {
             SqlType.TIMESTAMP,
             SqlType.TIMESTAMP_TZ,
             SqlType.UUID,
+            SqlType.of(TypeKind.BIT),
+            SqlType.of(TypeKind.VARBIT),
             SqlType.INTERVAL,
             SqlType.JSONB,
             SqlType.array(SqlType.TEXT),
@@ -68,6 +70,7 @@ public final class RandomValues {
             case DECIMAL -> decimal(type);
             case CHAR -> type.parse(text(), ZoneOffset.UTC);
             case VARCHAR, TEXT -> text();
+            case BIT, VARBIT -> Integer.toBinaryString(random.nextInt() >>> random.nextInt(32)).substring(1);
             case BYTEA -> bytes();
             case INTERVAL -> new Interval(random.nextInt(-2, 2), 15 * random.nextInt(-4, 4), (Long) integer(64));
             case JSONB -> json();

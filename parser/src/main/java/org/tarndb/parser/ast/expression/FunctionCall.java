@@ -39,8 +39,12 @@ public record FunctionCall(
 
     /** Creates a call without aggregate or window clauses. */
     public static FunctionCall of(Identifier name, List<Expression> arguments) {
+        return of(QualifiedName.of(name), arguments);
+    }
+
+    public static FunctionCall of(QualifiedName name, List<Expression> arguments) {
         return new FunctionCall(
-                QualifiedName.of(name),
+                name,
                 arguments,
                 false,
                 false,

@@ -11,6 +11,7 @@ public enum ObjectType {
     DOMAIN,
     FUNCTION,
     PROCEDURE,
+    AGGREGATE,
     ROUTINE,
     INDEX,
     COLUMN,

@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.RowScope;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -35,7 +37,7 @@ final class CallBinder {
         RoutineBinder stored = node.withinGroup().isEmpty() ? RoutineBinder.of(context, node) : null;
         List<Expr> arguments = binder.bindOperands(stored == null ? node.arguments() : RoutineBinder.values(node));
         RoutineBinder.Bound routine = stored == null ? null : stored.bind(arguments, false);
-        if (routine != null) {
+        if (routine != null && !routine.routine().definition().isAggregate()) {
             checkClauses(node, routine.call().definition().kind());
             context.recordCall(routine.routine());
             return new BoundCall(kind, routine.call(), routine.arguments(), false, List.of(), null, null, false, 0);
@@ -47,7 +49,11 @@ final class CallBinder {
         }
         int directArgumentCount = arguments.size();
         node.withinGroup().forEach(item -> arguments.add(binder.bindOperand(item.expression())));
-        ResolvedCall function = context.resolve(context.functionName(node), arguments, List.of());
+        // A user-defined aggregate is computed from the array of its arguments.
+        List<Expr> inputs = routine == null
+                ? arguments
+                : List.of(RowScope.rowOf(routine.arguments().stream().map(value -> OutputColumn.of("", value)).toList()));
+        ResolvedCall function = context.resolve(routine == null ? context.functionName(node) : "array_agg", inputs, List.of());
         checkClauses(node, function.definition().kind());
         // A hypothetical-set aggregate, such as rank(5) WITHIN GROUP (...), shares its name with a window function.
         boolean hypothetical = directArgumentCount > 0
@@ -55,7 +61,7 @@ final class CallBinder {
                 && BuiltinFunctions.REGISTRY.hasKind(context.functionName(node), FunctionDefinition.Kind.WINDOW);
         List<Expr> typed = hypothetical
                 ? unifyHypothetical(arguments, node)
-                : context.coercer().coerce(arguments, function.argumentTypes());
+                : context.coercer().coerce(inputs, function.argumentTypes());
         List<OrderKey> order = new ArrayList<>();
         node.withinGroup().forEach(item -> order.add(sortKey(typed.get(directArgumentCount + order.size()), item)));
         node.orderBy().forEach(item -> order.add(sortKey(binder.bind(item.expression()), item)));
@@ -74,7 +80,7 @@ final class CallBinder {
         return new BoundCall(
                 kind,
                 function,
-                typed.subList(0, directArgumentCount),
+                routine == null ? typed.subList(0, directArgumentCount) : typed,
                 node.distinct(),
                 order,
                 filter,

@@ -1,5 +1,9 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.analyzer.AggregateBinder;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.catalog.ColumnDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -73,6 +77,9 @@ public record CreateRoutinePlan(
 
     public void create(DdlContext ddl) {
         RoutineDef routine = define(ddl, ddl.nameForCreate(node.name(), false));
+        if (isAggregate()) {
+            AggregateBinder.bind(routine, Literal.ofNull(SqlType.UNKNOWN), ddl.newBindContext()); // Checks the types.
+        }
         RoutineDef old = ddl.schema().lockSignature(routine);
         if (old == null || !node.orReplace()) {
             routine = ddl.schema().createObject(routine::withId);
@@ -112,12 +119,16 @@ public record CreateRoutinePlan(
                 result(ddl, name, parameters),
                 node.returnsSet(),
                 language,
-                node.body() == null ? Form.STRING : node.body().atomic() ? Form.ATOMIC : Form.RETURN,
+                node.body() == null ? Form.STRING : node.body().atomic() ? Form.ATOMIC : isAggregate() ? Form.AGGREGATE : Form.RETURN,
                 new StoredSql(Objects.requireNonNullElse(source, "")),
                 RoutineDef.Attributes.initial(node.returnsSet()));
         checkTypes(routine);
         routine = RoutineHandler.withOptions(ddl, routine, node.options());
         return node.body() == null ? routine : routine.withBody(bindBody(ddl, routine, node.body()));
+    }
+
+    private boolean isAggregate() {
+        return node.type() == ObjectType.AGGREGATE;
     }
 
     private @Nullable String option(RoutineOption.Kind kind) {
@@ -192,6 +203,17 @@ public record CreateRoutinePlan(
         if (node.type() == ObjectType.PROCEDURE) {
             return Parameter.of(outputs.isEmpty() ? PseudoType.VOID : PseudoType.RECORD);
         }
+        if (isAggregate()) {
+            ResultColumn value = planners.apply(ddl.scope().view(), ddl.session().context())
+                    .plan((Query) Objects.requireNonNull(node.body()).statements().get(0))
+                    .columns()
+                    .get(0);
+            if (value.type().isPseudoType()) {
+                throw StatementErrors.unsupported("an aggregate that returns " + value.type(), node);
+            }
+            ColumnDef result = new ColumnDef("", value.type().unconstrained(), true, null);
+            return new Parameter(ddl.lockType(result, routine), Mode.OUT, null);
+        }
         Parameter implied = outputs.size() == 1
                 ? new Parameter(
                         outputs.get(0).value().withName("").withDefault(null),
@@ -247,7 +269,7 @@ public record CreateRoutinePlan(
 
     /** Rejects a replacement that would change the meaning of existing calls. */
     private void requireCompatible(RoutineDef old, RoutineDef routine) {
-        if (old.procedure() != routine.procedure()) {
+        if (old.procedure() != routine.procedure() || old.isAggregate() != routine.isAggregate()) {
             throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "cannot change routine kind")
                     .withDetail("\"" + old.name() + "\" is a " + old.kind().label() + ".");
         }

@@ -101,6 +101,9 @@ public final class DdlGenerator {
         if (type.kind() == TypeKind.ARRAY) {
             return type(type.element()) + "[]";
         }
+        if (type.equals(SqlType.of(TypeKind.BIT))) {
+            return "\"bit\""; // Without quotes, the length is 1.
+        }
         CompositeDef row = type.compositeDef();
         if (row != null) {
             return name(CompositeTypeDef.of(row));

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.RoutineDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
@@ -74,6 +75,10 @@ public final class ObjectCommands {
                         .withHint("You can drop " + found.describe() + " instead.");
             }
             SchemaObject object = ddl.lock(name, node.type(), node.ifExists());
+            if (node.type() == ObjectType.FUNCTION && object instanceof RoutineDef routine && routine.isAggregate()) {
+                throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is an aggregate function")
+                        .withHint("Use DROP AGGREGATE.");
+            }
             return object == null ? null : ObjectAddress.of(object);
         }
         // PostgreSQL has no index for a foreign key, so IF EXISTS must skip it.

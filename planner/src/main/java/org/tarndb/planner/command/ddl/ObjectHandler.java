@@ -48,7 +48,7 @@ abstract class ObjectHandler<T extends SchemaObject> {
             case SEQUENCE -> new SequenceHandler();
             case TYPE -> new TypeHandler();
             case DOMAIN -> new DomainHandler();
-            case FUNCTION, PROCEDURE, ROUTINE -> new RoutineHandler(type);
+            case FUNCTION, PROCEDURE, AGGREGATE, ROUTINE -> new RoutineHandler(type);
             case DATABASE, SCHEMA, INDEX, COLUMN, TRIGGER, CONSTRAINT -> null;
         };
     }

@@ -79,6 +79,9 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
 
     public static void alter(DdlContext ddl, AlterRoutine node) {
         RoutineDef old = (RoutineDef) Objects.requireNonNull(ddl.lock(node.name(), node.type(), false));
+        if (old.isAggregate()) {
+            throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, old.signature() + " is an aggregate function");
+        }
         replace(ddl, old, withOptions(ddl, old, node.options()));
     }
 

@@ -20,6 +20,7 @@ public final class BuiltinFunctions {
             new DateTimeFunctions(),
             new FormattingFunctions(),
             new BinaryFunctions(),
+new BitStringFunctions(),
             new ArrayFunctions(),
             new JsonFunctions(),
             new EnumFunctions(),

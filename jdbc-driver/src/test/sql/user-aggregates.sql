@@ -1,0 +1,35 @@
+CREATE TABLE t (g int, n int, s text);
+INSERT INTO t VALUES (1, 2, 'b'), (1, 3, 'a'), (1, NULL, NULL), (1, 3, 'a'), (2, 5, 'c'), (3, NULL, NULL);
+CREATE FUNCTION join_step(text, text) RETURNS text LANGUAGE sql IMMUTABLE AS $$ SELECT concat_ws(', ', $1, $2) $$;
+CREATE FUNCTION times(a int, b int) RETURNS int LANGUAGE plpgsql STRICT AS $$ BEGIN RETURN a * b; END $$;
+CREATE FUNCTION weigh(s numeric[], v numeric, w int) RETURNS numeric[] STRICT RETURN ARRAY[s[1] + v * w, s[2] + w];
+CREATE FUNCTION ratio(s numeric[]) RETURNS numeric RETURN round(s[1] / nullif(s[2], 0), 2);
+CREATE AGGREGATE joined(text) (SFUNC = join_step, STYPE = text);
+CREATE AGGREGATE product(int) (SFUNC = times, STYPE = int, PARALLEL = SAFE);
+CREATE AGGREGATE weighted(numeric, int) (SFUNC = weigh, STYPE = numeric[], INITCOND = '{0,0}', FINALFUNC = ratio);
+CREATE AGGREGATE size(text) (SFUNC = array_append, STYPE = text[], FINALFUNC = cardinality);
+SELECT g, joined(s ORDER BY s DESC), joined(DISTINCT s ORDER BY s), product(n), weighted(n, '2'), size(s) FROM t GROUP BY g;
+SELECT product(n) FILTER (WHERE g = 2), product(DISTINCT n), pg_typeof(weighted(n, g))::text FROM t HAVING product(n) > 0;
+SELECT joined(s), product(n), weighted(n, g), size(s) FROM t WHERE false;
+SELECT g, n, product(n) OVER (ORDER BY g, n) FROM t;
+SELECT g FROM t WHERE product(n) > 0;
+SELECT g, product(n) FROM t;
+CREATE AGGREGATE bad(int) (SFUNC = times);
+CREATE AGGREGATE bad(text) (SFUNC = times, STYPE = int);
+CREATE AGGREGATE bad(int) (SFUNC = times, STYPE = int, INITCOND = 'x');
+CREATE AGGREGATE bad(numeric, int) (SFUNC = weigh, STYPE = numeric[]);
+
+CREATE VIEW v AS SELECT product(n) FROM t;
+ALTER FUNCTION times RENAME TO multiply;
+ALTER AGGREGATE product(int) RENAME TO prod;
+COMMENT ON AGGREGATE prod(int) IS 'x';
+CREATE OR REPLACE AGGREGATE prod(int) (SFUNC = multiply, STYPE = int, INITCOND = -1);
+-- @reopen
+SELECT * FROM v;
+SELECT prokind, prorettype::regtype::text FROM pg_proc WHERE proname = 'weighted';
+DROP FUNCTION multiply;
+DROP FUNCTION prod;
+DROP AGGREGATE multiply(int, int);
+DROP AGGREGATE prod(int);
+DROP FUNCTION multiply CASCADE;
+SELECT * FROM v;
