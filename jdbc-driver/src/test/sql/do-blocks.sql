@@ -21,3 +21,4 @@ SELECT id FROM t ORDER BY id;
 --> 4
 --> 5
 --> 6
+DO $$ BEGIN END $$ LANGUAGE 'plpgsql';

@@ -335,7 +335,7 @@ truncate
     ;
 
 doBlock
-    : DO (LANGUAGE identifier STRING | STRING (LANGUAGE identifier)?)
+    : DO (LANGUAGE (identifier | language=STRING) body=STRING | body=STRING (LANGUAGE (identifier | language=STRING))?)
     ;
 
 lockTables
