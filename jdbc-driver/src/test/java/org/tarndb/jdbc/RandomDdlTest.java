@@ -36,8 +36,8 @@ import org.tarndb.storage.testkit.PostgresServer;
 class RandomDdlTest {
     private static final int STATEMENTS = 70;
 
-    /** The outcome of a change to a row type that only PostgreSQL allows. */
-    private static final String LIMITATION = "0A000 row type";
+    /** The outcome of a statement that only PostgreSQL allows. */
+    private static final String LIMITATION = "0A000 limitation";
 
     /**
      * Statements with placeholders: {@code $n} is a new name, and {@code $s} a schema. The others choose an existing
@@ -389,7 +389,7 @@ class RandomDdlTest {
             statement.execute(sql);
             return "ok";
         } catch (SQLException e) {
-            if (!matches("(an index uses|selects field|row type of a view)", e.getMessage())
+            if (!matches("(an index uses|selects field|row type of a view|second sequence)", e.getMessage())
                     .isEmpty()) {
                 return LIMITATION;
             }
