@@ -521,7 +521,8 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     public Statement visitDoBlock(TarnParser.DoBlockContext context) {
         if (context.language != null
                 ? !LiteralBuilder.unquote(context.language).equals("plpgsql")
-                : context.identifier() != null && !context.identifier().getText().equalsIgnoreCase("plpgsql")) {
+                : context.identifier() != null
+                        && !context.identifier().getText().equalsIgnoreCase("plpgsql")) {
             throw ParseException.of("0A000", source.position(context), "DO supports only LANGUAGE plpgsql");
         }
         return new DoBlock(LiteralBuilder.unquote(context.body), source.position(context));

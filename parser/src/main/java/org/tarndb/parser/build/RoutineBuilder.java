@@ -1,24 +1,23 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.error.ParseException;
-import org.tarndb.parser.ast.statement.AggregateBody;
-import org.tarndb.parser.ast.expression.Literal;
-import org.tarndb.parser.ast.expression.Cast;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.statement.AggregateBody;
 import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.AlterRoutine;
 import org.tarndb.parser.ast.statement.CallProcedure;
@@ -34,6 +33,7 @@ import org.tarndb.parser.ast.statement.RoutineParameter.Mode;
 import org.tarndb.parser.ast.statement.SetVariable;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
@@ -85,7 +85,8 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
                 initial = new Literal.StringLiteral(
                         option.STRING() != null
                                 ? LiteralBuilder.unquote(option.STRING())
-                                : (option.MINUS() == null ? "" : "-") + option.EXACT_NUMBER().getText(),
+                                : (option.MINUS() == null ? "" : "-")
+                                        + option.EXACT_NUMBER().getText(),
                         position);
             } else if (key.matches("sfunc|stype|finalfunc") && option.typeName() != null) {
                 names.put(key, builders.types.type(option.typeName()));
@@ -105,7 +106,10 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
             if (parameter.mode() != Mode.IN
                     || parameter.ofColumn()
                     || parameter.defaultValue() != null
-                    || parameter.type().builtinName().matches("any(element|array|nonarray|enum|compatible.*)?|record")) {
+                    || parameter
+                            .type()
+                            .builtinName()
+                            .matches("any(element|array|nonarray|enum|compatible.*)?|record")) {
                 throw source.unsupported(context.routineParameters(), "this kind of aggregate parameter");
             }
             arguments.add(new Cast(new Literal.NullLiteral(position), parameter.type(), position));
@@ -115,7 +119,10 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
         }
         Expression call = FunctionCall.of(step.name(), arguments);
         Statement body = Select.of(
-                List.of(finish == null ? call : FunctionCall.of(finish.name(), List.of(call))), List.of(), null, position);
+                List.of(finish == null ? call : FunctionCall.of(finish.name(), List.of(call))),
+                List.of(),
+                null,
+                position);
         return new CreateRoutine(
                 ObjectType.AGGREGATE,
                 builders.names.qualified(context.qualifiedName()),

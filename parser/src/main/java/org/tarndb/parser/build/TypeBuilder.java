@@ -81,7 +81,8 @@ final class TypeBuilder {
         List<Integer> modifiers = modifiers(context.typeArguments());
         if (context.functionName() == null) {
             String name = keywordName(context);
-            boolean impliesLengthOne = defaultLength && (name.equals("bpchar") || name.equals("bit")) && modifiers.isEmpty();
+            boolean impliesLengthOne =
+                    defaultLength && (name.equals("bpchar") || name.equals("bit")) && modifiers.isEmpty();
             return builtin(name, impliesLengthOne ? List.of(1) : modifiers, null, position);
         }
         QualifiedName name = NameBuilder.withoutCatalogSchema(names.called(context.functionName()));

@@ -25,13 +25,19 @@ public final class AggregateBinder {
 
     /** Returns the aggregate's result for an array with one row of arguments per input row. */
     public static Expr bind(RoutineDef aggregate, Expr rows, BindContext context) {
-        AggregateBody body = AggregateBody.of(new SqlParser().parse(aggregate.body().text()));
+        AggregateBody body =
+                AggregateBody.of(new SqlParser().parse(aggregate.body().text()));
         return context.inStoredSql(aggregate.body(), () -> {
-            List<ColumnDef> columns = new ArrayList<>(List.of(context.declare(body.initial().type()).withName("0")));
+            List<ColumnDef> columns = new ArrayList<>(
+                    List.of(context.declare(body.initial().type()).withName("0")));
             aggregate.inputs().forEach(input -> columns.add(input.value().withName(String.valueOf(columns.size()))));
             ExpressionBinder binder = new ExpressionBinder(
                     context,
-                    RowScope.of(TableDef.builder(0, aggregate.name()).columns(columns).build(), null),
+                    RowScope.of(
+                            TableDef.builder(0, aggregate.name())
+                                    .columns(columns)
+                                    .build(),
+                            null),
                     "the functions of an aggregate");
             Expr initial = binder.bind(body.initial());
             Expr step = binder.bind(withColumns(body.step(), columns));

@@ -61,9 +61,11 @@ public final class Routines {
 
     /** Looks up a routine like {@link #find}, but throws UNDEFINED_FUNCTION if it does not exist. */
     public static RoutineDef require(NameResolver names, ObjectType type, QualifiedName name) {
-        String label = type == ObjectType.PROCEDURE ? "procedure" : type == ObjectType.AGGREGATE ? "aggregate" : "function";
-        Predicate<RoutineDef> hasType =
-                routine -> type == ObjectType.AGGREGATE ? routine.isAggregate() : type == ObjectType.ROUTINE || routine.procedure() == (type == ObjectType.PROCEDURE);
+        String label =
+                type == ObjectType.PROCEDURE ? "procedure" : type == ObjectType.AGGREGATE ? "aggregate" : "function";
+        Predicate<RoutineDef> hasType = routine -> type == ObjectType.AGGREGATE
+                ? routine.isAggregate()
+                : type == ObjectType.ROUTINE || routine.procedure() == (type == ObjectType.PROCEDURE);
         List<RoutineDef> found = visible(names, name);
         String text = "\"" + name + "\"";
         if (name.signature() instanceof RoutineParameter.Signature signature) {

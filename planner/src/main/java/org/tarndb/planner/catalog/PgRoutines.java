@@ -1,8 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.statement.AggregateBody;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
@@ -16,6 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.AggregateBody;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
@@ -114,13 +114,16 @@ public final class PgRoutines {
                 .append(name.isTemporary() ? "pg_temp" : quote(name.schema()))
                 .append("." + quote(name.name()) + "(" + arguments(routine, true, types) + ")\n");
         if (routine.isAggregate()) {
-            AggregateBody body = AggregateBody.of(new SqlParser().parse(routine.body().text()));
-            return sql + " (SFUNC = " + print(body.step().name()) + ", STYPE = " + SqlPrinter.print(body.initial().type())
+            AggregateBody body =
+                    AggregateBody.of(new SqlParser().parse(routine.body().text()));
+            return sql + " (SFUNC = " + print(body.step().name()) + ", STYPE = "
+                    + SqlPrinter.print(body.initial().type())
                     + (body.initialText() == null ? "" : ", INITCOND = " + quoteLiteral(body.initialText()))
-                    + (body.finish() == null ? "" : ", FINALFUNC = " + print(body.finish().name())) + ")\n";
+                    + (body.finish() == null
+                            ? ""
+                            : ", FINALFUNC = " + print(body.finish().name())) + ")\n";
         }
-        sql
-                .append(routine.procedure() ? "" : " RETURNS " + result(routine, types) + "\n")
+        sql.append(routine.procedure() ? "" : " RETURNS " + result(routine, types) + "\n")
                 .append(" LANGUAGE " + routine.language() + "\n");
         RoutineDef.Attributes actual = routine.attributes();
         RoutineDef.Attributes initial = RoutineDef.Attributes.initial(routine.returnsSet());

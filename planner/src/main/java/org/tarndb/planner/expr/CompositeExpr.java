@@ -7,7 +7,8 @@ import org.tarndb.planner.function.Function.Volatility;
 public sealed interface CompositeExpr extends Expr
         permits AnyElement,
                 DomainCheck,
-                FieldChecks, Fold,
+                FieldChecks,
+                Fold,
                 KeyLimit,
                 Let,
                 Let.Variable,

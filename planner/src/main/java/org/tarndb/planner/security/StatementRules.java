@@ -43,7 +43,10 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
 
     /** Returns the objects whose owner controls a name. An index, a key or a running build belongs to its table. */
     private Stream<SchemaObject> find(ObjectType type, QualifiedName name) {
-        if (type == ObjectType.FUNCTION || type == ObjectType.AGGREGATE || type == ObjectType.PROCEDURE || type == ObjectType.ROUTINE) {
+        if (type == ObjectType.FUNCTION
+                || type == ObjectType.AGGREGATE
+                || type == ObjectType.PROCEDURE
+                || type == ObjectType.ROUTINE) {
             return Stream.ofNullable(Routines.find(names, type, name));
         }
         if (type != ObjectType.INDEX && names.find(name) != null) {

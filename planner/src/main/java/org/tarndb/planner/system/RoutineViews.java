@@ -108,7 +108,11 @@ final class RoutineViews {
                         "prorows float4",
                         stored(routine -> Double.valueOf(routine.attributes().rows()), null))
                 .column("provariadic oid", stored(RoutineViews::variadicOid, 0))
-                .column("prokind text", either(routine -> routine.procedure() ? 'p' : routine.isAggregate() ? 'a' : 'f', f -> kind(f.name())))
+                .column(
+                        "prokind text",
+                        either(
+                                routine -> routine.procedure() ? 'p' : routine.isAggregate() ? 'a' : 'f',
+                                f -> kind(f.name())))
                 .column("prosecdef bool", stored(routine -> routine.attributes().securityDefiner(), false))
                 .column(
                         "proleakproof bool",
@@ -231,7 +235,9 @@ final class RoutineViews {
         ViewBuilder<RoutineDef> view = view("routines", scan -> scan.visible(RoutineDef.class))
                 .name("specific", RoutineViews::specificName)
                 .name("routine", RoutineDef::name)
-                .text("routine_type", routine -> routine.isAggregate() ? null : routine.kind().name());
+                .text(
+                        "routine_type",
+                        routine -> routine.isAggregate() ? null : routine.kind().name());
         return addType(view, "type_udt", routine -> routine.procedure() ? null : routine.result())
                 .text("routine_body", routine -> routine.language().equals(RoutineDef.SQL) ? "SQL" : "EXTERNAL")
                 .column("routine_definition varchar", (routine, scan) -> owns(routine, scan) ? source(routine) : null)

@@ -179,11 +179,16 @@ public final class BuiltinTypes {
                     checkRange("precision for type " + name, Math.min(precision, max), 0, max),
                     intervalFields(name));
         }
-        if (name.equals("text") || name.equals("bytea") || !(kind.isCharacter() || kind == TypeKind.BYTEA || kind.isBitString())) {
+        if (name.equals("text")
+                || name.equals("bytea")
+                || !(kind.isCharacter() || kind == TypeKind.BYTEA || kind.isBitString())) {
             return null;
         }
         int length = checkRange(
-                "length for type " + name, precision, 1, kind == TypeKind.CHAR || kind.isBitString() ? MAX_CHAR_LENGTH : SqlType.MAX_LENGTH);
+                "length for type " + name,
+                precision,
+                1,
+                kind == TypeKind.CHAR || kind.isBitString() ? MAX_CHAR_LENGTH : SqlType.MAX_LENGTH);
         return SqlType.of(kind == TypeKind.TEXT ? TypeKind.VARCHAR : kind, length, 0);
     }
 

@@ -142,7 +142,8 @@ public final class TypeOids {
                         case DECIMAL -> SqlType.decimal((modifier - HEADER) >> 16, (short) (modifier - HEADER));
                         case INTERVAL ->
                             SqlType.of(kind, (short) modifier, Math.max(0, INTERVAL_MASKS.indexOf(modifier >> 16)));
-                        default -> kind.hasFractionalSeconds() || kind.isBitString() ? SqlType.of(kind, modifier, 0) : type;
+                        default ->
+                            kind.hasFractionalSeconds() || kind.isBitString() ? SqlType.of(kind, modifier, 0) : type;
                     };
         } catch (IllegalArgumentException e) {
             return type;

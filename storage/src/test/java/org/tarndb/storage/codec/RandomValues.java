@@ -70,7 +70,8 @@ public final class RandomValues {
             case DECIMAL -> decimal(type);
             case CHAR -> type.parse(text(), ZoneOffset.UTC);
             case VARCHAR, TEXT -> text();
-            case BIT, VARBIT -> Integer.toBinaryString(random.nextInt() >>> random.nextInt(32)).substring(1);
+            case BIT, VARBIT ->
+                Integer.toBinaryString(random.nextInt() >>> random.nextInt(32)).substring(1);
             case BYTEA -> bytes();
             case INTERVAL -> new Interval(random.nextInt(-2, 2), 15 * random.nextInt(-4, 4), (Long) integer(64));
             case JSONB -> json();

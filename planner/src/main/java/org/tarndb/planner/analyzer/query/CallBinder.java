@@ -1,7 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.analyzer.OutputColumn;
-import org.tarndb.planner.analyzer.RowScope;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -13,7 +11,9 @@ import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RoutineBinder;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.function.FunctionDefinition;
@@ -52,8 +52,11 @@ final class CallBinder {
         // A user-defined aggregate is computed from the array of its arguments.
         List<Expr> inputs = routine == null
                 ? arguments
-                : List.of(RowScope.rowOf(routine.arguments().stream().map(value -> OutputColumn.of("", value)).toList()));
-        ResolvedCall function = context.resolve(routine == null ? context.functionName(node) : "array_agg", inputs, List.of());
+                : List.of(RowScope.rowOf(routine.arguments().stream()
+                        .map(value -> OutputColumn.of("", value))
+                        .toList()));
+        ResolvedCall function =
+                context.resolve(routine == null ? context.functionName(node) : "array_agg", inputs, List.of());
         checkClauses(node, function.definition().kind());
         // A hypothetical-set aggregate, such as rank(5) WITHIN GROUP (...), shares its name with a window function.
         boolean hypothetical = directArgumentCount > 0

@@ -1,9 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.analyzer.AggregateBinder;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.catalog.ColumnDef;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -31,6 +27,7 @@ import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.planner.analyzer.AggregateBinder;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.NameResolver;
@@ -42,12 +39,14 @@ import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PseudoType;
@@ -59,6 +58,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.view.ReadView;
 
@@ -119,7 +119,9 @@ public record CreateRoutinePlan(
                 result(ddl, name, parameters),
                 node.returnsSet(),
                 language,
-                node.body() == null ? Form.STRING : node.body().atomic() ? Form.ATOMIC : isAggregate() ? Form.AGGREGATE : Form.RETURN,
+                node.body() == null
+                        ? Form.STRING
+                        : node.body().atomic() ? Form.ATOMIC : isAggregate() ? Form.AGGREGATE : Form.RETURN,
                 new StoredSql(Objects.requireNonNullElse(source, "")),
                 RoutineDef.Attributes.initial(node.returnsSet()));
         checkTypes(routine);
@@ -204,8 +206,10 @@ public record CreateRoutinePlan(
             return Parameter.of(outputs.isEmpty() ? PseudoType.VOID : PseudoType.RECORD);
         }
         if (isAggregate()) {
-            ResultColumn value = planners.apply(ddl.scope().view(), ddl.session().context())
-                    .plan((Query) Objects.requireNonNull(node.body()).statements().get(0))
+            ResultColumn value = planners.apply(
+                            ddl.scope().view(), ddl.session().context())
+                    .plan((Query)
+                            Objects.requireNonNull(node.body()).statements().get(0))
                     .columns()
                     .get(0);
             if (value.type().isPseudoType()) {

@@ -22,7 +22,8 @@ final class BitStringFunctions implements FunctionLibrary {
         d.scalar("~(bit) -> bit", "Bitwise NOT.", a -> combine(a.text(0), a.text(0), (x, y) -> ~x));
         d.scalar("<<(bit, integer) -> bit", "Shifts left, keeping the length.", a -> shift(a.text(0), a.integer(1)));
         d.scalar(">>(bit, integer) -> bit", "Shifts right, keeping the length.", a -> shift(a.text(0), -a.integer(1)));
-        d.scalar("length(bit) -> integer; bit_length(bit) -> integer", "Number of bits.", a -> (long) a.text(0).length());
+        d.scalar("length(bit) -> integer; bit_length(bit) -> integer", "Number of bits.", a ->
+                (long) a.text(0).length());
         d.scalar(
                 "bit_count(bit) -> bigint",
                 "Number of bits that are set.",

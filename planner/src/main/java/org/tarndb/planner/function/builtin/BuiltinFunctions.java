@@ -20,7 +20,7 @@ public final class BuiltinFunctions {
             new DateTimeFunctions(),
             new FormattingFunctions(),
             new BinaryFunctions(),
-new BitStringFunctions(),
+            new BitStringFunctions(),
             new ArrayFunctions(),
             new JsonFunctions(),
             new EnumFunctions(),
