@@ -23,3 +23,15 @@ b: INSERT INTO v VALUES (0)
 --> b waits
 a: COMMIT
 --> b: error 44000
+
+-- A concurrent refresh blocks neither readers nor the writers of its tables, but another refresh waits.
+a: CREATE TABLE t (x int); INSERT INTO t VALUES (1); CREATE MATERIALIZED VIEW m AS TABLE t; CREATE UNIQUE INDEX ON m (x)
+a: BEGIN; INSERT INTO t VALUES (2); REFRESH MATERIALIZED VIEW CONCURRENTLY m
+b: INSERT INTO t SELECT x + 10 FROM m RETURNING x
+--> b: [[11]]
+b: REFRESH MATERIALIZED VIEW CONCURRENTLY m
+--> b waits
+a: COMMIT
+--> b: 0
+a: SELECT x FROM m WHERE x = 2
+--> a: [[2]]

@@ -27,6 +27,15 @@ createView
     : CREATE (OR REPLACE)? temporary? VIEW qualifiedName identifierList? (WITH optionList)? AS query checkOption?
     ;
 
+createMaterializedView
+    : CREATE MATERIALIZED VIEW ifNotExists? qualifiedName identifierList? (WITH optionList)? tablespace?
+        AS query (WITH NO? DATA)?
+    ;
+
+refresh
+    : REFRESH MATERIALIZED VIEW CONCURRENTLY? qualifiedName (WITH NO? DATA)?
+    ;
+
 checkOption
     : WITH (LOCAL | CASCADED)? CHECK OPTION
     ;
@@ -207,7 +216,7 @@ comment
     ;
 
 objectType
-    : SCHEMA | TABLE | VIEW | SEQUENCE | TYPE | DOMAIN | INDEX
+    : SCHEMA | TABLE | MATERIALIZED? VIEW | SEQUENCE | TYPE | DOMAIN | INDEX
     ;
 
 dropBehavior
@@ -223,7 +232,7 @@ ifNotExists
     ;
 
 alterTable
-    : ALTER (TABLE | VIEW) ifExists? ONLY? qualifiedName alterTableAction (COMMA alterTableAction)* onlineClause?
+    : ALTER (TABLE | MATERIALIZED? VIEW) ifExists? ONLY? qualifiedName alterTableAction (COMMA alterTableAction)* onlineClause?
     ;
 
 alterTableAction

@@ -112,7 +112,7 @@ final class DumpCommand extends BaseCommand {
     }
 
     private void writeStatement(Connection connection, String sql, Writer out) throws SQLException, IOException {
-        if (schemaOnly && (sql.startsWith("COPY ") || sql.startsWith("SELECT "))) {
+        if (schemaOnly && (sql.startsWith("COPY ") || sql.startsWith("SELECT ") || sql.startsWith("REFRESH "))) {
             return;
         }
         if (!sql.startsWith("COPY ")) {

@@ -41,7 +41,7 @@ class RandomDdlTest {
 
     /**
      * Statements with placeholders: {@code $n} is a new name, and {@code $s} a schema. The others choose an existing
-     * table, relation, view, sequence, enum, domain, type, composite type, row type, function or index. {@code $c} and
+     * table, relation, view, materialized view, sequence, enum, domain, type, composite type, row type, function or index. {@code $c} and
      * {@code $k} are a column and a constraint of the
      * latest table or relation. {@code $R} and {@code $C} repeat the latest relation and column.
      * {@code $G} is a trigger function.
@@ -137,6 +137,14 @@ class RandomDdlTest {
             ALTER TABLE $t DROP CONSTRAINT $k
             DROP TABLE $t
             DROP TABLE $t, $t
+            CREATE MATERIALIZED VIEW $s.$n AS SELECT * FROM $r WITH NO DATA
+            CREATE MATERIALIZED VIEW $s.$n AS SELECT 'x'::$e AS $n, to_jsonb(a) AS $n FROM $t a
+            CREATE UNIQUE INDEX $n ON $m ($c)
+            COMMENT ON MATERIALIZED VIEW $m IS '$n'
+            DROP MATERIALIZED VIEW $m
+            CREATE VIEW $s.$n WITH (security_barrier) AS SELECT * FROM $t WITH CHECK OPTION
+            CREATE TABLE $s.$n (LIKE $r INCLUDING ALL)
+            ALTER VIEW $v ALTER $c SET DEFAULT nextval('$q')
             DROP VIEW $v
             DROP SEQUENCE $q
             DROP TYPE $y
@@ -163,6 +171,7 @@ class RandomDdlTest {
             ALTER DOMAIN $d ADD CHECK (VALUE IS NOT NULL)
             REINDEX TABLE $t
             TRUNCATE $t
+            REFRESH MATERIALIZED VIEW $m
             """.lines().toList();
 
     private static final String RELATIONS =
@@ -177,7 +186,7 @@ class RandomDdlTest {
                 WHERE oid >= 16384 AND relname NOT LIKE 'pg_toast%'
             UNION ALL SELECT '1259 ' || c.oid || ' ' || attnum || '|column ' || relname || '.' || attname || ' '
                     || format_type(atttypid, atttypmod) FROM pg_attribute JOIN pg_class c ON c.oid = attrelid
-                WHERE c.oid >= 16384 AND attnum > 0 AND NOT attisdropped AND relkind::text IN ('c', 'r', 'v')
+                WHERE c.oid >= 16384 AND attnum > 0 AND NOT attisdropped AND relkind::text IN ('c', 'r', 'v', 'm')
             UNION ALL SELECT '1247 ' || t.oid || ' 0|type ' || format_type(t.oid, NULL) FROM pg_type t
                 WHERE t.oid >= 16384
             UNION ALL SELECT '2606 ' || oid || ' 0|constraint ' || conname FROM pg_constraint
@@ -315,7 +324,7 @@ class RandomDdlTest {
             assertSame(describe(original), describe(copy));
             assertEquals(dump, query(copy, "SHOW CREATE DATABASE"), history::toString);
             for (String view : query(copy, RELATIONS + "('v')")) {
-                assertEquals("ok", execute(copy, "SELECT * FROM " + view), history::toString);
+                assertEquals("ok", execute(copy, "EXPLAIN SELECT * FROM " + view), history::toString);
             }
         }
     }
@@ -351,7 +360,8 @@ class RandomDdlTest {
                 case "s" -> query(tarn, "SELECT nspname FROM pg_namespace WHERE oid >= 16384 OR oid = 2200");
                 case "S" -> query(tarn, "SELECT nspname FROM pg_namespace WHERE oid >= 16384");
                 case "t" -> query(tarn, RELATIONS + "('r')");
-                case "r" -> query(tarn, RELATIONS + "('r', 'v')");
+                case "r" -> query(tarn, RELATIONS + "('r', 'v', 'm')");
+                case "m" -> query(tarn, RELATIONS + "('m')");
                 case "o" -> query(tarn, RELATIONS + "('c')");
                 case "w" -> query(tarn, RELATIONS + "('r', 'v', 'c')");
                 case "R" -> List.of(relation);
@@ -376,7 +386,7 @@ class RandomDdlTest {
                 return null;
             }
             String choice = choices.stream().sorted().toList().get(random.nextInt(choices.size()));
-            relation = placeholder.group(1).matches("[tro]") ? choice : relation;
+            relation = placeholder.group(1).matches("[trovm]") ? choice : relation;
             column = placeholder.group(1).equals("c") ? choice : column;
             placeholder.appendReplacement(sql, choice);
         }

@@ -13,6 +13,7 @@ enum MetaCommand {
     D("[NAME]", "Describe a table or view, or list them all"),
     DT("[PATTERN]", "List tables; * and ? are wildcards"),
     DV("[PATTERN]", "List views"),
+    DM("[PATTERN]", "List materialized views"),
     DI("[PATTERN]", "List indexes"),
     DF("[PATTERN]", "List functions and procedures"),
     JOBS("", "List online schema changes"),

@@ -191,6 +191,7 @@ final class Shell {
             case Q -> quit = true;
             case D -> catalog.describe(first);
             case DT -> catalog.listRelations("table", first);
+            case DM -> catalog.listRelations("materialized view", first);
             case DV -> catalog.listRelations("view", first);
             case DF -> catalog.listRoutines(first);
             case DI -> catalog.listIndexes(first);

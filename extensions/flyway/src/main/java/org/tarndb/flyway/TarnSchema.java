@@ -22,7 +22,7 @@ final class TarnSchema extends Schema<TarnDatabase, TarnTable> {
 
     @Override
     protected boolean doEmpty() throws SQLException {
-        return objects("TABLE", "VIEW", "SEQUENCE").isEmpty();
+        return objects("TABLE", "VIEW", "MATERIALIZED VIEW", "SEQUENCE").isEmpty();
     }
 
     @Override
@@ -37,7 +37,7 @@ final class TarnSchema extends Schema<TarnDatabase, TarnTable> {
 
     @Override
     protected void doClean() throws SQLException {
-        for (String kind : List.of("VIEW", "TABLE", "SEQUENCE")) {
+        for (String kind : List.of("MATERIALIZED VIEW", "VIEW", "TABLE", "SEQUENCE")) {
             drop(kind, objects(kind));
         }
         drop(

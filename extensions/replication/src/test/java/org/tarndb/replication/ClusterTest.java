@@ -133,6 +133,10 @@ class ClusterTest {
                 CREATE TRIGGER bump BEFORE UPDATE ON k FOR EACH ROW EXECUTE FUNCTION bump()""");
         cluster.run(leader, "UPDATE k SET id = 2 WHERE id = 1; UPDATE k SET id = 1 WHERE n = 0");
         assertEquals("2 1", cluster.run(follower, "SELECT string_agg(n::text, ' ' ORDER BY id) FROM k"));
+        assertFails("25006", "follower", () -> cluster.run(follower, "LISTEN c"));
+        cluster.run(leader, "CREATE MATERIALIZED VIEW drawn AS SELECT random() WITH NO DATA; NOTIFY c");
+        cluster.run(leader, "REFRESH MATERIALIZED VIEW drawn");
+        assertEquals(cluster.run(leader, "TABLE drawn"), cluster.run(follower, "TABLE drawn"));
         cluster.run(leader, "CREATE DOMAIN d AS int; CREATE VIEW zero AS SELECT 0::d; ALTER TABLE m ALTER x TYPE d");
         cluster.run(leader, "ALTER DOMAIN d ADD CONSTRAINT positive CHECK (VALUE > 0); ALTER DOMAIN d RENAME TO e");
         assertEquals("e", cluster.run(follower, "SELECT pg_typeof(x) FROM m"));

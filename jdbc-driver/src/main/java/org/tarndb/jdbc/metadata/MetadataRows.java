@@ -31,8 +31,14 @@ public final class MetadataRows {
     private static final Comparator<TableInfo> BY_NAME =
             Comparator.comparing(TableInfo::schema).thenComparing(TableInfo::name);
 
-    private static final List<String> TABLE_TYPES =
-            List.of("SEQUENCE", "TABLE", "TEMPORARY SEQUENCE", "TEMPORARY TABLE", "TEMPORARY VIEW", "VIEW");
+    private static final List<String> TABLE_TYPES = List.of(
+            "MATERIALIZED VIEW",
+            "SEQUENCE",
+            "TABLE",
+            "TEMPORARY SEQUENCE",
+            "TEMPORARY TABLE",
+            "TEMPORARY VIEW",
+            "VIEW");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
 

@@ -26,6 +26,8 @@ statement
     | createTable
     | createTableAs
     | createView
+    | createMaterializedView
+    | refresh
     | createSequence
     | alterSequence
     | routineStatement

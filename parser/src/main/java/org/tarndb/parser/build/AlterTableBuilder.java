@@ -28,7 +28,9 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
 
     AlterTable alterTable(AlterTableContext context) {
         return new AlterTable(
-                context.VIEW() == null ? ObjectType.TABLE : ObjectType.VIEW,
+                context.MATERIALIZED() != null
+                        ? ObjectType.MATERIALIZED_VIEW
+                        : context.VIEW() == null ? ObjectType.TABLE : ObjectType.VIEW,
                 builders.names.qualified(context.qualifiedName()),
                 context.ifExists() != null,
                 context.alterTableAction().stream().map(this::visit).toList(),

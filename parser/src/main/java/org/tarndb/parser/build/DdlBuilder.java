@@ -31,6 +31,7 @@ import org.tarndb.parser.ast.statement.CreateDomain;
 import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
+import org.tarndb.parser.ast.statement.CreateMaterializedView;
 import org.tarndb.parser.ast.statement.CreateSequence;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
@@ -43,6 +44,7 @@ import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.Option;
+import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.ast.statement.RenameTrigger;
@@ -196,6 +198,32 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 builders.names.list(context.identifierList()),
                 options,
                 builders.queries.query(context.query()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitCreateMaterializedView(TarnParser.CreateMaterializedViewContext context) {
+        requireDefault(context.tablespace());
+        return new CreateMaterializedView(
+                new CreateTableAs(
+                        name(context.qualifiedName()),
+                        false,
+                        null,
+                        context.ifNotExists() != null,
+                        builders.names.list(context.identifierList()),
+                        storageOptions(context.optionList()),
+                        builders.queries.query(context.query()),
+                        context.NO() == null,
+                        source.position(context)),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitRefresh(TarnParser.RefreshContext context) {
+        return new Refresh(
+                name(context.qualifiedName()),
+                context.CONCURRENTLY() != null,
+                context.NO() == null,
                 source.position(context));
     }
 
@@ -569,7 +597,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     static ObjectType objectType(ParseTree word) {
-        return ObjectType.valueOf(keyword(word));
+        return ObjectType.valueOf(keyword(word).replace("MATERIALIZED", "MATERIALIZED_"));
     }
 
     private static String keyword(ParseTree word) {

@@ -115,6 +115,12 @@ public final class LockClauses {
             throw StatementErrors.unsupported("FOR " + clause.strength() + " of a subquery, view or function", source)
                     .withHint("Use OF to list the tables to lock.");
         }
+        if (relation.table().query() != null) {
+            throw errorAt(
+                    source,
+                    ErrorCode.WRONG_OBJECT_TYPE,
+                    "cannot lock rows in " + relation.table().describe());
+        }
         if (source instanceof NamedTable named && named.asOf() != null) {
             throw StatementErrors.unsupported("FOR " + clause.strength() + " of a table AS OF an earlier time", source);
         }

@@ -140,6 +140,11 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         return (TableDef) require(name, ObjectKind.TABLE);
     }
 
+    /** Looks up a table or a materialized view. */
+    public TableDef requireStored(QualifiedName name) {
+        return find(name) instanceof TableDef table ? table : requireTable(name);
+    }
+
     public IndexDef requireIndex(QualifiedName name) {
         IndexDef index = catalog.index(resolveIndex(name));
         if (index == null) {

@@ -21,6 +21,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -150,7 +151,10 @@ public record WriteTarget(
         Select select = simpleSelect(query);
         NamedTable from = select == null ? null : (NamedTable) select.from().get(0);
         SchemaObject relation = from == null ? null : planner.context().names().find(from.name());
-        if (select == null || from == null || !(relation instanceof ViewDef || relation instanceof TableDef)) {
+        if (select == null
+                || from == null
+                || relation == null
+                || !(relation instanceof ViewDef || relation.kind() == ObjectKind.TABLE)) {
             return null;
         }
         List<OutputColumn> columns = new ArrayList<>();

@@ -18,6 +18,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.TypeOids;
 
@@ -100,6 +101,17 @@ public record PgRelation(
     /** Returns the table of a relation that is a table or an index. */
     public TableDef table() {
         return (TableDef) Objects.requireNonNull(object);
+    }
+
+    /** Returns whether the relation is a table or a materialized view. */
+    public boolean isStored() {
+        return index == null && object instanceof TableDef;
+    }
+
+    /** Returns the query of a user's view or materialized view, or null. */
+    public @Nullable String query() {
+        StoredSql query = index != null || object == null ? null : object.query();
+        return query == null ? null : query.text();
     }
 
     public IndexDef requireIndex() {

@@ -49,7 +49,8 @@ public final class CommandPlanner {
     public static CommandPlan checkTable(CheckTable node) {
         return Command.reading(CHECK_TABLE_COLUMNS, session -> {
             DatabaseVersion version = session.database().confirmedVersion();
-            TableDef table = new NameResolver(version.usableCatalog(), session.searchPath()).requireTable(node.table());
+            TableDef table =
+                    new NameResolver(version.usableCatalog(), session.searchPath()).requireStored(node.table());
             List<@Nullable Object[]> rows = new ArrayList<>();
             for (CheckResult result : TableCheck.check(version, table, session.cancellation())) {
                 rows.add(new @Nullable Object[] {result.status(), result.object(), result.entries(), result.detail()});

@@ -13,6 +13,7 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -45,7 +46,7 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
 
     private static SchemaObject resolve(SessionControl session, QualifiedName name) {
         SchemaObject relation = new NameResolver(catalog(session), session.searchPath()).requireRelation(name);
-        if (relation instanceof SequenceDef) {
+        if (relation instanceof SequenceDef || relation.kind() == ObjectKind.MATERIALIZED_VIEW) {
             throw StatementErrors.errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "cannot lock " + relation.describe());
         }
         return relation;
@@ -57,7 +58,7 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
         if (relation instanceof ViewDef view) {
             view.query().uses().stream().map(ObjectAddress::id).distinct().forEach(id -> {
                 SchemaObject used = catalog(session).object(id);
-                if (used != null && used.kind().hasRows()) {
+                if (used != null && (used instanceof ViewDef || used.kind() == ObjectKind.TABLE)) {
                     lock(session, used, view.isSecurityInvoker() ? session.authorizer() : user.asOwnerOf(view));
                 }
             });

@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.statement.CreateTrigger;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.ShowCatalog;
@@ -138,13 +139,17 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
     private void requireOwnerOfBuild(ObjectName name) {
         Job build = database.jobs().find(name);
         if (build != null) {
-            user.requireOwner(ObjectAddress.table(build.tableId()));
+            user.requireOwner(user.catalog().addressOfTable(build.tableId()));
         }
     }
 
     public void reindex(Reindex node) {
         find(ObjectType.valueOf(node.target().name()), node.name())
                 .forEach(table -> user.require(table, Privilege.MAINTAIN));
+    }
+
+    public void refresh(Refresh node) {
+        find(node.name()).forEach(view -> user.require(view, Privilege.MAINTAIN));
     }
 
     public void rename(Rename node) {

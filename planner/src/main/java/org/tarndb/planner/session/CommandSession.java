@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -15,6 +17,7 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -224,6 +227,24 @@ final class CommandSession implements SessionControl {
     @Override
     public StatementPlan lockedPlan(StatementScope scope) {
         return session.executor().lockedPlan(prepared, scope, context);
+    }
+
+    @Override
+    public void runAs(
+            long userId, Map<String, String> settings, Cancellation cancellation, Consumer<StatementContext> part) {
+        UserDef user = Objects.requireNonNull(
+                session.transaction().latestCatalog().access().user(userId));
+        session.routines().runAs(user, settings, () -> {
+            StatementContext own = session.executor().newContext(context.parameters(), cancellation);
+            own.enter(context, false);
+            own.setView(context.view());
+            try {
+                part.accept(own);
+                return true;
+            } finally {
+                own.close();
+            }
+        });
     }
 
     @Override

@@ -327,6 +327,7 @@ final class SessionTransaction {
         Catalog committed = database.confirmedVersion().catalog();
         return Stream.concat(locks.exclusiveObjectIds(), open == null ? Stream.empty() : open.exclusiveObjectIds())
                 .filter(id -> committed.object(id) instanceof TableDef table
+                        && table.query() == null
                         && !table.name().isTemporary())
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -7,9 +7,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.CreateMaterializedView;
 import org.tarndb.parser.ast.statement.CreateRoutine;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.ShowCatalog;
 import org.tarndb.parser.ast.statement.Statement;
@@ -23,8 +25,11 @@ import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.copy.CopyPlanner;
 import org.tarndb.planner.command.ddl.CreateRoutinePlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
+import org.tarndb.planner.command.ddl.CreateViewPlan;
 import org.tarndb.planner.command.ddl.DdlCommand;
+import org.tarndb.planner.command.ddl.MaterializedViews;
 import org.tarndb.planner.command.show.ShowCatalogPlan;
+import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -103,35 +108,43 @@ record StatementPlanner(
     }
 
     StatementPlan createTableAs(CreateTableAs node) {
-        StatementPlan source = requirePlain(plan(node.query()), node);
+        return new CreateTableAsPlan(node, requirePlain(plan(node.query()), node.query()), sources(false));
+    }
+
+    StatementPlan createMaterializedView(CreateMaterializedView node) {
+        return MaterializedViews.planCreate(node.definition(), new CreateViewPlan(queriesAtExecution()), sources(true));
+    }
+
+    StatementPlan refresh(Refresh node) {
+        CreateTableAsPlan.SourcePlanner sources = sources(true);
+        return Command.of(control -> MaterializedViews.refresh(control, node, sources));
+    }
+
+    /** Returns the planner of a query whose rows are stored. {@code stored} tells whether the catalog has its text. */
+    private CreateTableAsPlan.SourcePlanner sources(boolean stored) {
         QueryPlanners planners = session.engine().planners();
-        SearchPath path = parsed.path();
-        List<@Nullable SqlType> types = parsed.parameterTypes();
-        Variables variables = parsed.variables();
-        return new CreateTableAsPlan(node, source, (scope, running) -> {
+        SearchPath path = stored ? SearchPath.DEFAULT : parsed.path();
+        List<@Nullable SqlType> types = stored ? List.of() : parsed.parameterTypes();
+        Variables variables = stored ? null : parsed.variables();
+        return (query, scope, running) -> {
             PrivilegeCollector needed = new PrivilegeCollector();
-            StatementPlan plan = QueryPlanners.planQuery(
-                    node.query(),
-                    planners.create(
-                            path,
-                            scope.view(),
-                            types,
-                            variables,
-                            running,
-                            needed,
-                            new PlanGuards(scope.view(), running)));
+            QueryPlanner planner = planners.create(
+                    path, scope.view(), types, variables, running, needed, new PlanGuards(scope.view(), running));
+            StatementPlan plan = stored
+                    ? planner.context().inStoredSql(() -> QueryPlanners.planQuery(query, planner))
+                    : QueryPlanners.planQuery(query, planner);
             needed.result().check(running.session().services().authorizer());
             Collection<SchemaObject> sources =
                     needed.result().relationsIn(scope.view().catalog());
             sources.forEach(relation -> scope.lockSource(relation, path));
             running.setTables(id -> sources.stream().anyMatch(used -> used instanceof TableDef && used.id() == id));
-            return (QueryPlan) requirePlain(plan, node); // A view may have been replaced.
-        });
+            return (QueryPlan) requirePlain(plan, query); // A view may have been replaced.
+        };
     }
 
-    private static StatementPlan requirePlain(StatementPlan source, CreateTableAs node) {
+    private static StatementPlan requirePlain(StatementPlan source, Query query) {
         if (source instanceof LockingPlan) {
-            throw StatementErrors.unsupported("a locking clause in CREATE TABLE AS", node.query());
+            throw StatementErrors.unsupported("a locking clause in a query whose rows are stored", query);
         }
         return source;
     }

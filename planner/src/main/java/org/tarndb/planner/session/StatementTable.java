@@ -31,6 +31,7 @@ import org.tarndb.parser.ast.statement.CreateDomain;
 import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
+import org.tarndb.parser.ast.statement.CreateMaterializedView;
 import org.tarndb.parser.ast.statement.CreatePublication;
 import org.tarndb.parser.ast.statement.CreateRoutine;
 import org.tarndb.parser.ast.statement.CreateSchema;
@@ -57,6 +58,7 @@ import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.ReassignOwned;
+import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rename;
@@ -153,6 +155,7 @@ final class StatementTable {
             SetTransaction.class, "SET TRANSACTION",
             SetSchema.class, "SET SCHEMA",
             SetVariable.class, "SET",
+            CreateMaterializedView.class, "CREATE MATERIALIZED VIEW",
             CreateTableAs.class, "CREATE TABLE");
 
     static {
@@ -228,11 +231,16 @@ final class StatementTable {
         define(CreateTableAs.class, "SELECT", CHECKED_WHEN_RUN, StatementPlanner::createTableAs);
         define(AlterTable.class, node -> "ALTER " + node.type(), StatementRules::alterTable, plan(AlterTablePlan::new));
         define(Truncate.class, "TRUNCATE TABLE", StatementRules::truncate, plan(DdlPlanner::truncate));
+        define(CreateView.class, "CREATE VIEW", CHECKED_WHEN_RUN, (planner, node) -> {
+            CreateViewPlan views = new CreateViewPlan(planner.queriesAtExecution());
+            return DdlCommand.of(ddl -> views.create(ddl, node));
+        });
         define(
-                CreateView.class,
-                "CREATE VIEW",
+                CreateMaterializedView.class,
+                node -> node.definition().withData() ? "SELECT" : "CREATE MATERIALIZED VIEW",
                 CHECKED_WHEN_RUN,
-                (planner, node) -> DdlCommand.of(new CreateViewPlan(node, planner.queriesAtExecution())::create));
+                StatementPlanner::createMaterializedView);
+        define(Refresh.class, "REFRESH MATERIALIZED VIEW", StatementRules::refresh, StatementPlanner::refresh);
         define(CreateSequence.class, "CREATE SEQUENCE", CHECKED_WHEN_RUN, ddl(SequenceCommands::create));
         define(
                 AlterSequence.class,

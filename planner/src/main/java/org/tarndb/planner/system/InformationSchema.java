@@ -30,6 +30,7 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -163,6 +164,11 @@ public final class InformationSchema {
                 .key(Key.NAME, "table_name");
     }
 
+    /** Returns whether an object is a relation that the standard knows, which a materialized view is not. */
+    private static boolean isListed(SchemaObject object) {
+        return object.kind().isRelation() && object.kind() != ObjectKind.MATERIALIZED_VIEW;
+    }
+
     private static String isUpdatable(@Nullable SchemaObject relation, ViewBuilder.Scan scan) {
         return ViewDef.isUpdatable(relation, scan.catalog()) ? "YES" : "NO";
     }
@@ -173,6 +179,7 @@ public final class InformationSchema {
                 tables.values().stream().map(VirtualTable::qualifiedName));
         return Stream.concat(
                 scan.visible(TableDef.class)
+                        .filter(InformationSchema::isListed)
                         .map(TableDef::name)
                         .map(name -> new Listed(name, name.isTemporary() ? "LOCAL TEMPORARY" : "BASE TABLE")),
                 views.map(name -> new Listed(name, "VIEW")));
@@ -206,6 +213,7 @@ public final class InformationSchema {
         List<String> users = includesPublic ? List.of(user, TableInfo.Grant.PUBLIC) : List.of(user);
         boolean all = scan.services().authorizer().isAdministrator();
         return scan.visible(SchemaObject.class)
+                .filter(InformationSchema::isListed)
                 .flatMap(table -> grants(scan.catalog(), table).stream()
                         .filter(grant -> all || users.contains(grant.grantor()) || users.contains(grant.grantee()))
                         .map(grant -> new Privileged(table, grant)));
@@ -271,8 +279,7 @@ public final class InformationSchema {
     }
 
     private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
-        return listColumns(
-                scan.visible(SchemaObject.class).filter(object -> object.kind().isRelation()), scan);
+        return listColumns(scan.visible(SchemaObject.class).filter(InformationSchema::isListed), scan);
     }
 
     /** Returns the composite types, which every user may use. */

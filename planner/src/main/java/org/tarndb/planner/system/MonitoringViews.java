@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
@@ -262,7 +261,9 @@ final class MonitoringViews {
     private Stream<JobStatus> listJobs(ViewBuilder.Scan scan) {
         return Stream.ofNullable(database)
                 .flatMap(db -> db.jobs().statuses().stream())
-                .filter(job -> scan.services().authorizer().owns(ObjectAddress.table(job.tableId())));
+                .filter(job -> scan.services()
+                        .authorizer()
+                        .owns(scan.services().authorizer().catalog().addressOfTable(job.tableId())));
     }
 
     /** Creates the view of each node's progress with the jobs that this node knows. */

@@ -26,8 +26,6 @@ final class PgCatalog {
             pg_extension: oid oid, extname name, extowner oid, extnamespace oid, extrelocatable bool, extversion text;
             pg_foreign_table: ftrelid oid, ftserver oid, ftoptions text[];
             pg_inherits: inhrelid oid, inhparent oid, inhseqno int4, inhdetachpending bool;
-            pg_matviews: schemaname name, matviewname name, matviewowner name, tablespace name, hasindexes bool,
-                ispopulated bool, definition text;
             pg_partitioned_table: partrelid oid, partstrat text, partnatts int2, partdefid oid, partattrs int2vector;
             pg_policy: oid oid, polname name, polrelid oid, polcmd text, polpermissive bool, polroles oid[],
                 polqual text, polwithcheck text;

@@ -23,7 +23,6 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.TypeOids;
 
 /** The views of {@code pg_catalog} that describe indexes, constraints and dependencies. */
@@ -154,7 +153,7 @@ final class PgConstraintViews {
 
     /** Lists the rule that implements each view in PostgreSQL, through which clients find the view's dependencies. */
     private static ViewBuilder<?> rules() {
-        return view("pg_rewrite", scan -> scan.selected(ViewDef.class))
+        return view("pg_rewrite", scan -> scan.selected(SchemaObject.class).filter(object -> object.query() != null))
                 .column("oid oid", view -> ruleOf(view).oid())
                 .column("rulename name", view -> "_RETURN")
                 .column("ev_class oid", view -> TypeOids.ofObject(view.id()))
@@ -197,16 +196,15 @@ final class PgConstraintViews {
             Location relation = new Location(PgObjects.PG_CLASS_OID, own.oid(), 0);
             edges.add(new Edge(own.equals(relation) ? element : relation, own, Dependency.Type.INTERNAL));
         }
-        if (object.kind() == ObjectKind.VIEW) {
+        if (object.query() != null) {
             edges.add(new Edge(ruleOf(object), own, Dependency.Type.INTERNAL));
         }
         List<Dependency> dependencies = objects.catalog().dependenciesOf(object);
         for (Dependency dependency : dependencies) {
             ObjectAddress source = dependency.dependent();
             ObjectAddress target = dependency.referenced();
-            Location from = source.kind() == ObjectKind.VIEW && target.kind() != ObjectKind.SCHEMA
-                    ? ruleOf(object)
-                    : objects.locate(source);
+            boolean isRule = object.query() != null && !source.kind().isPart();
+            Location from = isRule && target.kind() != ObjectKind.SCHEMA ? ruleOf(object) : objects.locate(source);
             Location to = source.kind() == ObjectKind.COLUMN
                     ? new Location(
                             PgObjects.PG_TYPE_OID,
@@ -224,7 +222,7 @@ final class PgConstraintViews {
                     && !routine.body().uses().contains(target)) {
                 to = new Location(PgObjects.PG_TYPE_OID, TypeOids.ofObject(target.id()), 0);
             }
-            boolean impliedByColumn = source.kind() == ObjectKind.VIEW
+            boolean impliedByColumn = isRule
                     && target.kind().hasRows()
                     && dependencies.stream()
                             .anyMatch(other -> other.referenced().kind() == ObjectKind.COLUMN

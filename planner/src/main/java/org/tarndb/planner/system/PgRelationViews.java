@@ -44,7 +44,8 @@ final class PgRelationViews {
     private PgRelationViews() {}
 
     static List<ViewBuilder<?>> all() {
-        return List.of(classes(), attributes(), defaults(), tables(), views(), sequence(), sequences());
+        return List.of(
+                classes(), attributes(), defaults(), tables(), views(), materializedViews(), sequence(), sequences());
     }
 
     private static ViewBuilder<?> classes() {
@@ -62,7 +63,7 @@ final class PgRelationViews {
                 .constants("reloftype oid=0")
                 .column("relowner oid", (r, scan) -> scan.ownerOid(r.object()))
                 .column("relam oid", r -> switch (r.kind()) {
-                    case 'r' -> HEAP.oid();
+                    case 'r', 'm' -> HEAP.oid();
                     case 'i' -> BTREE.oid();
                     default -> 0L;
                 })
@@ -85,9 +86,9 @@ final class PgRelationViews {
                                 : 0)
                 .constants("relhasrules bool=f")
                 .column("relhastriggers bool", PgRelationViews::hasTriggers)
-                .constants(
-                        "relhassubclass bool=f, relrowsecurity bool=f, relforcerowsecurity bool=f, relispopulated bool=t")
-                .column("relreplident text", r -> r.kind() == 'r' ? 'd' : 'n')
+                .constants("relhassubclass bool=f, relrowsecurity bool=f, relforcerowsecurity bool=f")
+                .column("relispopulated bool", r -> !r.isStored() || r.table().isPopulated())
+                .column("relreplident text", r -> r.isStored() ? 'd' : 'n')
                 .constants("relispartition bool=f")
                 .column(
                         "relacl text[]",
@@ -107,7 +108,7 @@ final class PgRelationViews {
     }
 
     private static boolean hasIndex(PgRelation relation) {
-        return relation.kind() == 'r'
+        return relation.isStored()
                 && (relation.table().hasPrimaryKey()
                         || !relation.table().indexes().stream().allMatch(IndexDef::isOwnedByForeignKey));
     }
@@ -130,7 +131,7 @@ final class PgRelationViews {
     private static @Nullable List<String> options(PgRelation relation) {
         Map<String, String> options = relation.object() instanceof ViewDef view
                 ? view.options()
-                : relation.kind() == 'r' ? relation.table().options() : Map.of();
+                : relation.isStored() ? relation.table().options() : Map.of();
         return options.isEmpty()
                 ? null
                 : options.entrySet().stream()
@@ -211,8 +212,15 @@ final class PgRelationViews {
     }
 
     private static ViewBuilder<?> views() {
-        return listOf("view", 'v')
-                .column("definition text", r -> r.object() instanceof ViewDef view ? view.sql() : null);
+        return listOf("view", 'v').column("definition text", PgRelation::query);
+    }
+
+    private static ViewBuilder<?> materializedViews() {
+        return listOf("matview", 'm')
+                .constants("tablespace name")
+                .column("hasindexes bool", PgRelationViews::hasIndex)
+                .column("ispopulated bool", r -> r.table().isPopulated())
+                .column("definition text", PgRelation::query);
     }
 
     private static SequenceOptions optionsOf(PgRelation sequence) {

@@ -100,6 +100,9 @@ class PrivilegeRulesTest {
             CREATE TEMP TABLE n (a int REFERENCES t)
             CREATE TEMP TABLE n AS TABLE t
             CREATE OR REPLACE VIEW v AS SELECT 1 AS id
+            CREATE MATERIALIZED VIEW n AS SELECT 1
+            REFRESH MATERIALIZED VIEW t
+            CREATE TEMP TABLE n (LIKE t)
             CREATE SEQUENCE n
             CREATE TYPE n AS ENUM ()
             CREATE DOMAIN n AS int

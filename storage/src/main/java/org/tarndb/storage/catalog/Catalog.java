@@ -494,6 +494,12 @@ public final class Catalog {
         return withTable(requireTable(tableId).withoutForeignKey(keyId));
     }
 
+    /** Returns the address of a table or materialized view, even if it has been dropped. */
+    public ObjectAddress addressOfTable(long id) {
+        TableDef table = table(id);
+        return table == null ? ObjectAddress.table(id) : ObjectAddress.of(table);
+    }
+
     private TableDef requireTable(long tableId) {
         TableDef table = table(tableId);
         if (table == null) {

@@ -69,7 +69,7 @@ public final class DropSet {
     private ObjectAddress unitOf(Dependency dependency) {
         ObjectAddress dependent = dependency.dependent();
         if (dependent.kind() == ObjectKind.COLUMN
-                && catalog.table(dependent.id()) == null
+                && catalog.containerOf(dependent).kind() != ObjectKind.TABLE
                 && !(catalog.containerOf(dependent) instanceof CompositeTypeDef)) {
             return ObjectAddress.of(catalog.containerOf(dependent));
         }

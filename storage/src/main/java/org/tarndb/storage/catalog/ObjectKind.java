@@ -16,6 +16,7 @@ public enum ObjectKind {
     SCHEMA(Level.DATABASE, List.of(USAGE, CREATE)),
     TABLE('r', Privilege.ON_ROWS),
     VIEW('v', Privilege.ON_ROWS),
+    MATERIALIZED_VIEW('m', Privilege.ON_ROWS),
     SEQUENCE('S', List.of(SELECT, UPDATE, USAGE)),
     TYPE(Level.SCHEMA, List.of()),
     FUNCTION(Level.SCHEMA, List.of(Privilege.EXECUTE)),
@@ -83,8 +84,14 @@ public enum ObjectKind {
         return privileges;
     }
 
+    /** Returns the keywords. */
+    @Override
+    public String toString() {
+        return name().replace('_', ' ');
+    }
+
     /** Returns the lower-case name for messages. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return toString().toLowerCase(Locale.ROOT);
     }
 }

@@ -76,6 +76,11 @@ public sealed interface SchemaObject
                         && trigger.events().contains(event));
     }
 
+    /** Returns the query of a view or materialized view, or null. */
+    default @Nullable StoredSql query() {
+        return null;
+    }
+
     /** Returns the columns as the system views report them. */
     default List<ColumnDef> declaredColumns() {
         return columns();

@@ -44,12 +44,21 @@ public final class TableDef implements SchemaObject {
     private final List<Integer> droppedColumnNumbers;
     private final List<JobDef> jobs;
     private final long completedJobId;
+    private final @Nullable Materialization materialization;
     /** The result of {@link #primaryKeyIndex()}, once computed. */
     private volatile @Nullable IndexDef primaryKeyIndex;
 
     private final RowSchemas schemas;
     private final KeyCodec keyCodec;
     private final List<IndexEntries> entries;
+
+    /**
+     * The properties that make a table a materialized view.
+     *
+     * @param populated false after {@code WITH NO DATA}
+     */
+    public record Materialization(
+            @Stored(1) StoredSql query, @Stored(2) boolean populated) {}
 
     /**
      * Creates a table without CHECK constraints or foreign keys.
@@ -91,6 +100,7 @@ public final class TableDef implements SchemaObject {
         this.keyCodec = primaryKey.isEmpty() ? KeyCodec.ROW_ID : primaryKeyCodec();
         this.jobs = List.copyOf(builder.jobs);
         this.completedJobId = builder.completedJobId;
+        this.materialization = builder.materialization;
         List<IndexEntries> mappings = new ArrayList<>();
         indexes.forEach(index -> mappings.add(new IndexEntries(this, index)));
         jobs.forEach(job -> job.tasks().forEach(task -> mappings.add(new TaskEntries(this, job, task))));
@@ -116,6 +126,7 @@ public final class TableDef implements SchemaObject {
                 .droppedColumnNumbers(droppedColumnNumbers)
                 .lastIndexBeforeKey(lastIndexBeforeKey)
                 .jobs(jobs, completedJobId)
+                .materialization(materialization)
                 .schemas(schemas);
     }
 
@@ -129,7 +140,17 @@ public final class TableDef implements SchemaObject {
 
     @Override
     public ObjectKind kind() {
-        return ObjectKind.TABLE;
+        return materialization == null ? ObjectKind.TABLE : ObjectKind.MATERIALIZED_VIEW;
+    }
+
+    @Override
+    public @Nullable StoredSql query() {
+        return materialization == null ? null : materialization.query;
+    }
+
+    /** Returns false for a materialized view that cannot be read until it is refreshed. */
+    public boolean isPopulated() {
+        return materialization == null || materialization.populated;
     }
 
     @Override
@@ -459,6 +480,9 @@ public final class TableDef implements SchemaObject {
 
     @Override
     public void outline(Outline outline, ObjectGraph others) {
+        if (materialization != null) {
+            outline.depend(ObjectAddress.of(this), Dependency.Type.NORMAL, materialization.query.uses());
+        }
         if (hasPrimaryKey()) {
             outline.addIndex(primaryKeyIndex());
         }
@@ -536,6 +560,7 @@ public final class TableDef implements SchemaObject {
         return this == other
                 || (layout().schemaId() == other.layout().schemaId()
                         && name().equals(other.name())
+                        && Objects.equals(query(), other.query())
                         && (columns.equals(other.columns) || declaredColumns().equals(other.declaredColumns()))
                         && primaryKey().equals(other.primaryKey())
                         && triggers.equals(other.triggers)
@@ -642,6 +667,7 @@ public final class TableDef implements SchemaObject {
             @Stored(16) List<JobDef> jobs,
             @Stored(17) long completedJobId,
             @Stored(20) long lastIndexBeforeKey,
+            @Stored(value = 21, nullable = true) @Nullable Materialization materialization,
             @Stored(22) List<TriggerDef> triggers,
             @Stored(23) List<Long> disabledKeyIds)
             implements Supplier<TableDef> {
@@ -665,6 +691,7 @@ public final class TableDef implements SchemaObject {
                     table.jobs,
                     table.completedJobId,
                     table.lastIndexBeforeKey,
+                    table.materialization,
                     table.triggers,
                     table.disabledKeyIds);
             for (RowSchemas.Column column : table.schemas.columns()) {
@@ -698,6 +725,7 @@ public final class TableDef implements SchemaObject {
                     .droppedColumnNumbers(droppedColumnNumbers)
                     .lastIndexBeforeKey(lastIndexBeforeKey)
                     .jobs(jobs, completedJobId)
+                    .materialization(materialization)
                     .schemas(new RowSchemas(schemaId, lastColumnId, current, oldSchemas))
                     .build();
         }
@@ -720,6 +748,7 @@ public final class TableDef implements SchemaObject {
         private List<Integer> droppedColumnNumbers = List.of();
         private List<JobDef> jobs = List.of();
         private long completedJobId;
+        private @Nullable Materialization materialization;
         private @Nullable RowSchemas schemas;
 
         private Builder(long id, ObjectName name) {
@@ -761,6 +790,11 @@ public final class TableDef implements SchemaObject {
 
         public Builder options(SortedMap<String, String> changed) {
             options = changed;
+            return this;
+        }
+
+        public Builder materialization(@Nullable Materialization changed) {
+            materialization = changed;
             return this;
         }
 

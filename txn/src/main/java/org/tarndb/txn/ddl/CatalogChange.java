@@ -13,7 +13,6 @@ import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -47,7 +46,7 @@ public sealed interface CatalogChange {
 
     /** Returns the change that removes an object. The caller is responsible for its dependents. */
     static CatalogChange drop(SchemaObject object) {
-        return object.kind() == ObjectKind.TABLE ? new DropTable(object.id()) : new DropObject(object.id());
+        return object instanceof TableDef ? new DropTable(object.id()) : new DropObject(object.id());
     }
 
     /** The stored form of the changes that a job applies at its cut-over. */

@@ -2,6 +2,7 @@ package org.tarndb.txn.ddl;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -11,6 +12,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowSchemas;
@@ -156,6 +158,27 @@ public sealed interface TableChange {
                 throw conflict(table, "Constraint \"" + oldName + "\" was dropped.");
             }
             return renamed;
+        }
+    }
+
+    /** Replaces the query of a materialized view with an equivalent one. */
+    @Stored(65)
+    record SetQuery(@Stored(1) StoredSql query) implements TableChange {
+        @Override
+        public TableDef applyTo(TableDef table) {
+            return table.toBuilder()
+                    .materialization(new TableDef.Materialization(query, table.isPopulated()))
+                    .build();
+        }
+    }
+
+    @Stored(66)
+    record SetPopulated(@Stored(1) boolean populated) implements TableChange {
+        @Override
+        public TableDef applyTo(TableDef table) {
+            return table.toBuilder()
+                    .materialization(new TableDef.Materialization(Objects.requireNonNull(table.query()), populated))
+                    .build();
         }
     }
 

@@ -237,7 +237,7 @@ public final class Job {
                 total);
     }
 
-    private long tableRowCount() {
+    long tableRowCount() {
         TableVersion version = pipeline.confirmed().table(table.id());
         return version == null ? 0 : version.rows().size();
     }
@@ -403,7 +403,9 @@ public final class Job {
      *     {@code DATABASE_CLOSED}, {@code COMMIT_ROLLED_BACK}, or {@code OUTCOME_UNKNOWN} if the wait ends early
      */
     public void alter(UnaryOperator<JobSettings> change, Cancellation waitCancellation) {
-        if (completesActiveIndex() || (kind() == JobKind.FOREIGN_KEY && optionsIn(pipeline.tip()) == null)) {
+        if (completesActiveIndex()
+                || kind() == JobKind.REFRESH
+                || (kind() == JobKind.FOREIGN_KEY && optionsIn(pipeline.tip()) == null)) {
             apply(change.apply(pacer.settings())); // Only an index that is being built can store settings.
             return;
         }
@@ -569,7 +571,7 @@ public final class Job {
 
     /** Returns whether {@code version} contains the object being built, or its registration is still pending. */
     boolean mayExistIn(DatabaseVersion version) {
-        return progress.phase() == JobPhase.REGISTERING || existsIn(version);
+        return progress.phase() == JobPhase.REGISTERING || kind() == JobKind.REFRESH || existsIn(version);
     }
 
     boolean existsIn(DatabaseVersion version) {
@@ -579,7 +581,7 @@ public final class Job {
     void end(JobPhase phase, @Nullable TarnException failure) {
         error = failure;
         long nanos = Math.max(1, clock.nanoTime() - startedNanos);
-        long total = tableRowCount();
+        long total = kind() == JobKind.REFRESH ? rows().total() : tableRowCount();
         long done = phase == JobPhase.DONE ? total : rows().done();
         finalMetrics = new FinalMetrics(
                 clock.now(), new JobProgress.Rows(done, Math.max(done, total)), Math.round(done * 1e9 / nanos));

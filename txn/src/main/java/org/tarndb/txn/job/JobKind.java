@@ -8,7 +8,9 @@ public enum JobKind {
     UNIQUE_CONSTRAINT,
     FOREIGN_KEY,
     /** A change that takes effect in a cut-over. */
-    ALTER_TABLE;
+    ALTER_TABLE,
+    /** New rows for a materialized view. */
+    REFRESH;
 
     /** Returns the type and name of a job's object for messages, for example {@code foreign key "f"}. */
     String describe(String name) {
@@ -17,6 +19,7 @@ public enum JobKind {
             case UNIQUE_CONSTRAINT -> "constraint";
             case FOREIGN_KEY -> "foreign key";
             case ALTER_TABLE -> "online change";
+            case REFRESH -> "materialized view";
         };
         return type + " \"" + name + "\"";
     }

@@ -162,6 +162,11 @@ class JobPacer implements RowGate {
         rowsLeftInBatch = 0;
     }
 
+    /** Corrects the size of a scan whose rows are not known in advance. */
+    void setRowsTotal(long rows) {
+        rowsTotal = rows;
+    }
+
     @Override
     public long admit(long rowsRead) {
         check();

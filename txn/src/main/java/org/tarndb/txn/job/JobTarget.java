@@ -150,6 +150,39 @@ sealed interface JobTarget {
         }
     }
 
+    /** The rows of a {@link RefreshJob}, which has no entry in the catalog. */
+    record Refresh(long id) implements JobTarget {
+        @Override
+        public JobKind kind() {
+            return JobKind.REFRESH;
+        }
+
+        @Override
+        public String nameIn(TableDef table) {
+            return table.name().name();
+        }
+
+        @Override
+        public boolean existsIn(TableDef table) {
+            return false;
+        }
+
+        @Override
+        public boolean isDoneIn(TableDef table) {
+            return false;
+        }
+
+        @Override
+        public List<IndexDef> indexesIn(TableDef table) {
+            return List.of();
+        }
+
+        @Override
+        public List<CatalogChange> removalFrom(TableDef table) {
+            return List.of();
+        }
+    }
+
     /** A change of a table's definition, which ends in a cut-over. */
     record Alteration(JobDef job) implements JobTarget {
         @Override

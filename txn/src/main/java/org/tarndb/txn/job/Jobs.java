@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -246,6 +247,18 @@ public final class Jobs implements AutoCloseable {
      */
     public Job startAlteration(TableDef table, JobDef job, List<CatalogChange> foreignKeys, Cancellation cancellation) {
         return start(new Registration.OfAlteration(table, job, foreignKeys), cancellation);
+    }
+
+    /**
+     * Lists a job that the calling statement runs itself, and must end.
+     *
+     * @param listener receives the progress on the calling thread
+     */
+    public RefreshJob startRefresh(TableDef view, Cancellation statement, Consumer<JobStatus> listener) {
+        Job job = new Job(pipeline, env, shutdown, view, new JobTarget.Refresh(objectIds.getAsLong()), Map.of());
+        RefreshJob refresh = new RefreshJob(job, statement, listener);
+        track(job);
+        return refresh;
     }
 
     private Job start(Registration registration, Cancellation cancellation) {

@@ -23,6 +23,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableOption;
@@ -42,10 +43,12 @@ import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.trigger.DeferredTriggers;
 
@@ -138,18 +141,56 @@ public final class SchemaEditor {
     /** Creates a table with its constraints. Throws DUPLICATE_TABLE, DUPLICATE_OBJECT or UNDEFINED_SCHEMA. */
     public TableDef createTable(TableSpec spec) {
         reserveName(spec.name());
-        TableDef table = defineTable(spec);
+        TableDef table = defineTable(spec, null);
         spec.foreignKeys().forEach(key -> constraints().addForeignKey(table, key));
         return statement.currentTable(table);
     }
 
+    /** Creates an empty materialized view. The caller has reserved its name. */
+    public TableDef createMaterializedView(TableSpec spec, TableDef.Materialization materialization) {
+        return defineTable(spec, materialization);
+    }
+
+    /** Rewrites the query of a locked materialized view. */
+    public void setQuery(TableDef view, StoredSql query) {
+        if (!query.equals(statement.currentTable(view).query())) {
+            changeTable(view.id(), new TableChange.SetQuery(query));
+        }
+    }
+
+    /**
+     * Excludes other refreshes and DDL from a materialized view, but not its readers, and returns its newest definition.
+     * At READ COMMITTED, the statement then reads a version that includes the previous refresh.
+     */
+    public TableDef lockToRefresh(TableDef view) {
+        statement.requireUnusedByOuter(view.id());
+        if (!statement.lockBeforeReading(view.id(), LockMode.SHARE_ROW_EXCLUSIVE)
+                && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+            throw StatementRestart.INSTANCE;
+        }
+        lockToScan(view);
+        statement.lockForWriting(view);
+        transaction.advanceReadVersion(statement.tip());
+        return statement.currentTable(view);
+    }
+
+    /** Removes all rows of a view that {@link #lockToRefresh} has returned. */
+    public void clearMaterializedView(TableDef view, boolean populated) {
+        if (view.isPopulated() != populated) {
+            changeTable(view.id(), new TableChange.SetPopulated(populated));
+        }
+        transaction.beforeRowChange();
+        statement.setWriteSet(statement.changes().writeSet().truncate(view.id()));
+    }
+
     /** Creates the table without its foreign keys. The caller has reserved its name. */
-    private TableDef defineTable(TableSpec spec) {
+    private TableDef defineTable(TableSpec spec, TableDef.@Nullable Materialization materialization) {
         ObjectName name = spec.name();
         long tableId = nextId();
 
         TableDef table = TableDef.builder(tableId, name)
                 .columns(spec.columns())
+                .materialization(materialization)
                 .primaryKey(spec.primaryKey(), spec.primaryKeyName())
                 .indexes(spec.uniqueConstraints().stream()
                         .map(unique -> indexes().newIndex(tableId, unique))

@@ -41,10 +41,10 @@ public record ScriptEntry(String text, int line, List<String> words) {
 
     /** Returns the confirmation of a statement without a result, such as {@code UPDATE 3} or {@code DROP TABLE}. */
     public String tag(long updateCount) {
-        if (DDL.contains(verb()) || verb().equals("START")) {
+        if (DDL.contains(verb()) || verb().matches("START|REFRESH")) {
             return words.stream()
                     .filter(word -> !MODIFIERS.contains(word))
-                    .limit(2)
+                    .limit(words.indexOf("MATERIALIZED") == 1 ? 3 : 2)
                     .collect(Collectors.joining(" "));
         }
         String verb = verb().equals("WITH")

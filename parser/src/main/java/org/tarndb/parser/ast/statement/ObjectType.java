@@ -6,6 +6,7 @@ public enum ObjectType {
     SCHEMA,
     TABLE,
     VIEW,
+    MATERIALIZED_VIEW,
     SEQUENCE,
     TYPE,
     DOMAIN,
@@ -16,5 +17,11 @@ public enum ObjectType {
     INDEX,
     COLUMN,
     TRIGGER,
-    CONSTRAINT
+    CONSTRAINT;
+
+    /** Returns the keywords. */
+    @Override
+    public String toString() {
+        return name().replace('_', ' ');
+    }
 }

@@ -38,6 +38,7 @@ import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.scan.ParameterScan;
+import org.tarndb.planner.exec.scan.UnpopulatedScan;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -123,6 +124,16 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
         SchemaObject relation = names.requireRelation(node.name());
         PrivilegeCollector privileges = environment.context().privileges();
         privileges.add(Objects.requireNonNull(names.find(node.name())), Privilege.SELECT);
+        if (relation instanceof TableDef table && !table.isPopulated()) {
+            RelNode scan = OperatorRel.leaf(compilation.cluster(), new UnpopulatedScan(table), List.of());
+            return FromItem.of(
+                    AnalyzedQuery.of(scan, RowScope.columnsOf(table)),
+                    alias,
+                    node.alias() == null ? name.schema() : null,
+                    node,
+                    table.rowType(),
+                    environment);
+        }
         if (relation instanceof TableDef table) {
             return new FromItem(compilation.scan(new CatalogTable(table, version)), RowScope.of(node, table), false);
         }

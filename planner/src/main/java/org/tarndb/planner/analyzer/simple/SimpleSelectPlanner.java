@@ -116,7 +116,8 @@ public final class SimpleSelectPlanner {
         if (!(select.from().get(0) instanceof NamedTable from)
                 || from.asOf() != null
                 || context.transitionTable(from.name()) != null
-                || !(context.names().find(from.name()) instanceof TableDef table)) {
+                || !(context.names().find(from.name()) instanceof TableDef table)
+                || !table.isPopulated()) {
             return null;
         }
         context.references().add(from, table.name());

@@ -46,7 +46,14 @@ public final class CopyPlanner {
                         && found.hasInsteadOf(TriggerDef.Event.INSERT)
                 ? found
                 : null;
-        TableDef table = view != null ? view.asTable() : context.names().requireTable(name);
+        TableDef table = view != null
+                ? view.asTable()
+                : node.from()
+                        ? context.names().requireTable(name)
+                        : context.names().requireStored(name);
+        if (!table.isPopulated()) {
+            throw StatementErrors.unsupported("COPY from a materialized view that is not populated", name);
+        }
         TargetTable target = new TargetTable(table, context);
         List<Integer> ordinals = target.ordinals(node.columns()).stream()
                 .filter(ordinal -> !table.columns().get(ordinal).isGenerated())

@@ -113,7 +113,8 @@ final class AlterTableExecutor {
             SchemaObject current = Objects.requireNonNull(ddl.catalog().object(target.id()));
             if (action instanceof AlterTableAction.RenameColumn rename) {
                 renameColumn(ddl, current, rename);
-            } else if (current instanceof TableDef table) {
+            } else if (current instanceof TableDef table
+                    && (table.query() == null || action instanceof AlterTableAction.SetOptions)) {
                 new AlterTableExecutor(ddl, table, pending, usedSequences).run(action);
             } else if (!(current instanceof ViewDef view && ViewHandler.alter(ddl, view, action))) {
                 throw errorAt(

@@ -58,7 +58,7 @@ public final class CreateIndexPlan extends DdlCommand {
         }
         try {
             return List.of(OnlineJobs.startWithRetry(session, () -> {
-                TableDef table = DdlContext.names(session).requireTable(node.table());
+                TableDef table = DdlContext.names(session).requireStored(node.table());
                 IndexSpec spec = spec(table, indexName(table, session.view().catalog()), session);
                 return session.database().jobs().start(table, spec, session.cancellation());
             }));
@@ -76,7 +76,7 @@ public final class CreateIndexPlan extends DdlCommand {
      */
     private boolean skipIfExists(SessionControl session) {
         ObjectName name = indexName(
-                DdlContext.names(session).requireTable(node.table()),
+                DdlContext.names(session).requireStored(node.table()),
                 session.view().catalog());
         IndexDef index = session.view().catalog().index(name);
         if (!node.ifNotExists() || !session.view().catalog().isNameInUse(name)) {
@@ -94,7 +94,7 @@ public final class CreateIndexPlan extends DdlCommand {
 
     @Override
     void apply(DdlContext ddl) {
-        TableDef table = ddl.names().requireTable(node.table());
+        TableDef table = ddl.names().requireStored(node.table());
         ObjectName name = indexName(table, ddl.catalog());
         IndexSpec spec = spec(table, name, ddl.session());
         if (ddl.reserve(name, node.ifNotExists())) {

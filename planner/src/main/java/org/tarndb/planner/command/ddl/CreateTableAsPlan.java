@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
@@ -36,7 +37,7 @@ public final class CreateTableAsPlan implements CommandPlan {
     /** A callback that plans the source query against the current catalog and locks its tables. */
     @FunctionalInterface
     public interface SourcePlanner {
-        QueryPlan plan(StatementScope scope, StatementContext context);
+        QueryPlan plan(Query query, StatementScope scope, StatementContext context);
     }
 
     /**
@@ -88,7 +89,7 @@ public final class CreateTableAsPlan implements CommandPlan {
     private long create(ObjectName name, DdlContext ddl) {
         StatementScope scope = ddl.scope();
         StatementContext context = ddl.session().context();
-        QueryPlan query = planner.plan(scope, context);
+        QueryPlan query = planner.plan(node.query(), scope, context);
         String primaryKeyName = new ConstraintNames(name, scope.view().catalog()).generate(List.of(), "pkey");
         TableDef table = scope.schema()
                 .createTable(new TableSpec(

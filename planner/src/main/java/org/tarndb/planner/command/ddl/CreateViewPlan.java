@@ -11,6 +11,8 @@ import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -39,22 +41,33 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * The plan for CREATE VIEW. The query is stored with qualified object names and with each {@code *} expanded, so that
+ * The plan for CREATE VIEW, and the definition of materialized views. The query is stored with qualified object names and with each {@code *} expanded, so that
  * neither the search path nor a new column changes its meaning.
  *
  * @param planners creates a query planner for the catalog that is current at execution time
  */
-public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
+public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
     private QueryPlanner planner(DdlContext ddl) {
         return planners.apply(ddl.scope().view(), ddl.session().context());
     }
 
-    public void create(DdlContext ddl) {
+    /** A stored query, and the objects that it uses directly or through views. */
+    record Definition(List<ColumnDef> columns, StoredSql query, Set<SchemaObject> used) {
+        boolean usesTemporary() {
+            return used.stream().anyMatch(object -> object.name().isTemporary());
+        }
+    }
+
+    /** Analyzes the query of a statement, and locks the objects that it uses. */
+    Definition define(DdlContext ddl, Query query, List<Identifier> columnNames, Node node) {
         QueryPlanner planner = planner(ddl);
-        PlannedQuery query = planner.context().withFixedLiterals(() -> planner.plan(node.query()));
-        List<ColumnDef> columns = TableCommands.columnsOf(query.columns(), node.columns(), node);
+        PlannedQuery planned = planner.context().withFixedLiterals(() -> planner.plan(query));
+        List<ColumnDef> columns = TableCommands.columnsOf(planned.columns(), columnNames, node);
         if (!planner.context().parameters().toList().isEmpty()) {
-            throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "a view cannot have parameters");
+            throw errorAt(
+                    node,
+                    node instanceof CreateView ? ErrorCode.UNDEFINED_PARAMETER : ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "a view cannot have parameters");
         }
         References references = planner.context().references();
         references
@@ -62,7 +75,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
                 .values()
                 .forEach(table -> ddl.session().authorizer().requireOnSchema(table.schema(), Privilege.USAGE));
         ObjectReferences rewriter = new QueryRewriter(ddl, planner.context());
-        String sql = SqlPrinter.rewrite(node.query(), rewriter);
+        String sql = SqlPrinter.rewrite(query, rewriter);
         requireUnambiguous(ddl, sql);
         StoredSql stored = new StoredSql(
                 sql,
@@ -70,14 +83,17 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
                         .toList());
         Set<SchemaObject> used = new HashSet<>();
         lockTransitively(ddl, stored, used);
-        ObjectName name = ddl.nameForCreate(
-                node.name(),
-                node.temporary()
-                        || used.stream().anyMatch(object -> object.name().isTemporary()));
+        return new Definition(columns, stored, used);
+    }
+
+    public void create(DdlContext ddl, CreateView node) {
+        Definition defined = define(ddl, node.query(), node.columns(), node);
+        List<ColumnDef> columns = defined.columns;
+        ObjectName name = ddl.nameForCreate(node.name(), node.temporary() || defined.usesTemporary());
         columns.forEach(column -> ddl.lockType(column, name));
-        ViewDef.Source source = WriteTarget.sourceOf((Query) new SqlParser().parse(sql), planner(ddl));
+        ViewDef.Source source = WriteTarget.sourceOf((Query) new SqlParser().parse(defined.query.text()), planner(ddl));
         LongFunction<ViewDef> definition = id -> ViewHandler.withOptions(
-                new ViewDef(id, name, columns, stored, Collections.emptySortedMap(), source, List.of()),
+                new ViewDef(id, name, columns, defined.query, Collections.emptySortedMap(), source, List.of()),
                 node.options());
         if (ddl.reserve(name, node.orReplace())) {
             ddl.own(ddl.schema().createObject(definition));
@@ -87,14 +103,14 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
             throw errorAt(node.name(), ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a view");
         }
         ddl.session().authorizer().requireOwner(old);
-        if (used.contains(old)) {
+        if (defined.used.contains(old)) {
             throw errorAt(
                     node, ErrorCode.INVALID_OBJECT_DEFINITION, "infinite recursion detected in " + old.describe());
         }
-        replace(ddl, old, definition.apply(old.id()).withTriggers(old.triggers()));
+        replace(ddl, node, old, definition.apply(old.id()).withTriggers(old.triggers()));
     }
 
-    private void replace(DdlContext ddl, ViewDef old, ViewDef view) {
+    private static void replace(DdlContext ddl, CreateView node, ViewDef old, ViewDef view) {
         ddl.schema().lock(old);
         List<ColumnDef> kept =
                 old.columns().stream().map(column -> column.withDefault(null)).toList();

@@ -164,7 +164,7 @@ public record DdlContext(SessionControl session, StatementScope scope) {
 
     /** Reports that IF EXISTS found no object. */
     void skipMissing(ObjectType type, String name) {
-        skip(type.name().toLowerCase(Locale.ROOT) + " \"" + name + "\" does not exist");
+        skip(type.toString().toLowerCase(Locale.ROOT) + " \"" + name + "\" does not exist");
     }
 
     private void skip(String reason) {

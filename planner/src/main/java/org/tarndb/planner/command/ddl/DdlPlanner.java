@@ -58,7 +58,7 @@ public final class DdlPlanner {
                 session.database()
                         .compact(
                                 table -> (ids.isEmpty() || ids.contains(table.id()))
-                                        && user.owns(ObjectAddress.table(table.id())),
+                                        && user.owns(ObjectAddress.of(table)),
                                 session.cancellation());
             }
         });

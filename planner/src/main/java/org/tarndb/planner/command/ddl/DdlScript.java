@@ -28,6 +28,7 @@ import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.sequence.Sequences;
 
 /** The statements that recreate a set of objects, in an order that the catalog's dependency graph determines. */
@@ -55,6 +56,10 @@ public final class DdlScript {
     private final SortedMap<Long, String> activeKeys = new TreeMap<>();
     private final SortedMap<Long, String> buildingKeys = new TreeMap<>();
     private final List<String> triggers = new ArrayList<>();
+
+    /** The REFRESH statements, each after those of the materialized views that it reads. */
+    private final List<String> refreshes = new ArrayList<>();
+
     private final List<String> statements = new ArrayList<>();
 
     private DdlScript(Catalog catalog, Stream<SchemaObject> objects, @Nullable Sequences sequences) {
@@ -97,6 +102,7 @@ public final class DdlScript {
         script.addContent(Section.values());
         script.addComments(false);
         script.statements.addAll(AccessScript.ofObjects(catalog, script.objects));
+        script.statements.addAll(script.refreshes);
         return script.statements;
     }
 
@@ -117,6 +123,7 @@ public final class DdlScript {
         script.addContent(Section.values());
         script.addComments(true);
         script.statements.addAll(AccessScript.of(catalog));
+        script.statements.addAll(script.refreshes); // They need the privileges of the owners.
         catalog.publications().values().forEach(script::addPublication);
         // Properties come last, so that loading does not retain history.
         for (DatabaseProperty property : DatabaseProperty.values()) {
@@ -222,7 +229,18 @@ public final class DdlScript {
                             .distinct())
                     .forEach(referenced -> addCreate(referenced, visited));
             statements.addAll(creates.getOrDefault(object.id(), List.of()));
+            if (object.kind() == ObjectKind.MATERIALIZED_VIEW && canBeRead(object, new HashSet<>())) {
+                refreshes.add("REFRESH MATERIALIZED VIEW " + DdlGenerator.name(object));
+            }
         }
+    }
+
+    /** Returns false if an object is a materialized view without data, or has a query that depends on one. */
+    private boolean canBeRead(@Nullable SchemaObject object, Set<Long> visited) {
+        StoredSql query = object == null || !visited.add(object.id()) ? null : object.query();
+        return query == null
+                || ((!(object instanceof TableDef table) || table.isPopulated())
+                        && query.uses().stream().allMatch(used -> canBeRead(catalog.object(used.id()), visited)));
     }
 
     private void addComments(boolean onSchemas) {

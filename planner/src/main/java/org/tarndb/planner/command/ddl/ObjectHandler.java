@@ -43,7 +43,8 @@ abstract class ObjectHandler<T extends SchemaObject> {
 
     private static @Nullable ObjectHandler<?> find(ObjectType type) {
         return switch (type) {
-            case TABLE -> new TableHandler();
+            case TABLE -> new TableHandler(ObjectKind.TABLE);
+            case MATERIALIZED_VIEW -> new TableHandler(ObjectKind.MATERIALIZED_VIEW);
             case VIEW -> new ViewHandler();
             case SEQUENCE -> new SequenceHandler();
             case TYPE -> new TypeHandler();

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.exec.statement.SessionControl;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -60,7 +59,7 @@ final class OnlineJobs {
                     : errorAt(name, ErrorCode.UNDEFINED_OBJECT, "job \"" + name + "\" does not exist")
                             .withHint("The view information_schema.tarn_jobs lists the jobs.");
         }
-        session.authorizer().requireOwner(ObjectAddress.table(job.tableId()));
+        session.authorizer().requireOwner(session.authorizer().catalog().addressOfTable(job.tableId()));
         return job;
     }
 

@@ -48,7 +48,7 @@ public final class ReindexPlan extends DdlCommand {
     /** Resolves the indexes to rebuild. REINDEX TABLE skips indexes that are still being built. */
     private Target target(NameResolver names) {
         if (node.target() == Reindex.Target.TABLE) {
-            TableDef table = names.requireTable(node.name());
+            TableDef table = names.requireStored(node.name());
             return new Target(
                     table, table.indexes().stream().filter(IndexDef::isActive).toList());
         }

@@ -2,6 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.tarndb.parser.Identifiers;
@@ -15,7 +16,6 @@ import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -101,21 +101,22 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
     }
 
     /** Rejects renaming a column that a view may select from a row value, because no alias preserves a field name. */
-    static void rejectFieldSelection(ViewDef view, String column) {
-        SqlPrinter.rewrite(new SqlParser().parse(view.sql()), new SqlRewriter() {
-            @Override
-            public Expression expression(Expression expression) {
-                if (expression instanceof FieldSelection selection
-                        && selection.field() != null
-                        && selection.field().text().equals(column)) {
-                    throw new TarnException(
-                                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                                    "cannot rename column \"" + column + "\" because " + view.describe()
-                                            + " selects it from a row value")
-                            .withHint("Drop the view, rename the column, and recreate the view.");
-                }
-                return expression;
-            }
-        });
+    static void rejectFieldSelection(SchemaObject view, String column) {
+        SqlPrinter.rewrite(
+                new SqlParser().parse(Objects.requireNonNull(view.query()).text()), new SqlRewriter() {
+                    @Override
+                    public Expression expression(Expression expression) {
+                        if (expression instanceof FieldSelection selection
+                                && selection.field() != null
+                                && selection.field().text().equals(column)) {
+                            throw new TarnException(
+                                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                                            "cannot rename column \"" + column + "\" because " + view.describe()
+                                                    + " selects it from a row value")
+                                    .withHint("Drop the view, rename the column, and recreate the view.");
+                        }
+                        return expression;
+                    }
+                });
     }
 }

@@ -2,6 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
@@ -70,9 +71,15 @@ record Renames(DdlContext ddl) {
 
     /** Rewrites the views and unquoted routine bodies on a relation so that they keep their meaning after its name or columns have changed. */
     void updateViews(SchemaObject before) {
-        for (ViewDef view : viewsUsing(ObjectAddress.of(before))) {
+        for (SchemaObject view : viewsUsing(ObjectAddress.of(before))) {
             ddl.schema().lock(view);
-            new ViewHandler().rewrite(ddl, view, new RelationChange(before, ddl.current(before), view.sql()));
+            ViewHandler.rewriteQuery(
+                    ddl,
+                    view,
+                    new RelationChange(
+                            before,
+                            ddl.current(before),
+                            Objects.requireNonNull(view.query()).text()));
         }
         for (SchemaObject user : ddl.catalog().usersOf(ObjectAddress.of(before))) {
             if (user instanceof RoutineDef routine && routine.body().uses().contains(ObjectAddress.of(before))) {
@@ -89,10 +96,9 @@ record Renames(DdlContext ddl) {
         }
     }
 
-    private List<ViewDef> viewsUsing(ObjectAddress address) {
+    private List<SchemaObject> viewsUsing(ObjectAddress address) {
         return ddl.catalog().usersOf(address).stream()
-                .filter(ViewDef.class::isInstance)
-                .map(ViewDef.class::cast)
+                .filter(user -> user.query() != null)
                 .toList();
     }
 }

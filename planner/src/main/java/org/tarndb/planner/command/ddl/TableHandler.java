@@ -19,10 +19,10 @@ import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.ddl.TableAlteration;
 
-/** The handler of tables. */
+/** The handler of tables and materialized views. */
 final class TableHandler extends ObjectHandler<TableDef> {
-    TableHandler() {
-        super(ObjectKind.TABLE, TableDef.class);
+    TableHandler(ObjectKind kind) {
+        super(kind, TableDef.class);
     }
 
     @Override
@@ -38,6 +38,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
     @Override
     void rewrite(DdlContext ddl, TableDef table, SqlRewriter rewriter) {
         StoredExpressions.rewrite(ddl.schema(), table, 0, table.columns().get(0), rewriter);
+        ViewHandler.rewriteQuery(ddl, ddl.current(table), rewriter);
     }
 
     @Override
@@ -47,6 +48,10 @@ final class TableHandler extends ObjectHandler<TableDef> {
                 table,
                 planner.context().names().catalog(),
                 (coercer, expression, column) -> rewriters.apply(coercer));
+        StoredSql query = table.query();
+        if (query != null) {
+            ddl.schema().setQuery(table, query.rewrite(sql -> ViewHandler.rewriteBound(sql, planner, rewriters)));
+        }
     }
 
     @Override
@@ -66,7 +71,13 @@ final class TableHandler extends ObjectHandler<TableDef> {
             }
         }
         List<String> checks = script.inlineChecks(table, table.checks(), check -> DdlGenerator.check(table, check));
-        script.create(table, script.ddl.createTable(table, columns, checks));
+        StoredSql query = table.query();
+        script.create(
+                table,
+                query == null
+                        ? script.ddl.createTable(table, columns, checks)
+                        : "CREATE MATERIALIZED VIEW " + name + " " + DdlGenerator.columnNames(columns.stream())
+                                + " AS\n    " + query.text() + "\n    WITH NO DATA");
         List<IndexDef> beforeKey = table.indexesBeforeKey();
         if (!beforeKey.isEmpty()) {
             beforeKey.forEach(index -> script.create(table, DdlGenerator.createIndex(table, index)));
@@ -79,10 +90,12 @@ final class TableHandler extends ObjectHandler<TableDef> {
         }
         List<ColumnDef> stored =
                 columns.stream().filter(column -> !column.isGenerated()).toList();
-        script.add(
-                DdlScript.Section.ROWS,
-                "COPY " + name + (stored.isEmpty() ? "" : " " + DdlGenerator.columnNames(stored.stream()))
-                        + " FROM stdin");
+        if (query == null) {
+            script.add(
+                    DdlScript.Section.ROWS,
+                    "COPY " + name + (stored.isEmpty() ? "" : " " + DdlGenerator.columnNames(stored.stream()))
+                            + " FROM stdin");
+        }
         for (IndexDef index : table.indexes()) {
             if (!index.isReplacement() && !index.isOwnedByForeignKey() && !beforeKey.contains(index)) {
                 script.addKey(ObjectAddress.index(index), index.isActive(), DdlGenerator.createIndex(table, index));

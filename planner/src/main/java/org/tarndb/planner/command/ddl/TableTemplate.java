@@ -37,11 +37,15 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
         if (source == null) {
             throw ddl.names().undefined(clause.source(), ObjectKind.TABLE);
         }
-        if (!source.kind().hasRows()) {
+        if (!source.hasRowType()) {
             throw errorAt(clause, ErrorCode.WRONG_OBJECT_TYPE, source.describe() + " is invalid in LIKE clause");
         }
         ddl.schema().lock(source, LockMode.ACCESS_SHARE);
-        ddl.latestAuthorizer().require(source, Privilege.SELECT);
+        if (source.kind().hasRows()) {
+            ddl.latestAuthorizer().require(source, Privilege.SELECT);
+        } else {
+            ddl.latestAuthorizer().requireOnSchema(source.name().schema(), Privilege.USAGE);
+        }
         return new TableTemplate(ddl, clause, ddl.current(source));
     }
 

@@ -27,6 +27,9 @@ import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -107,14 +110,31 @@ final class ViewHandler extends ObjectHandler<ViewDef> {
     @Override
     void rewriteBound(DdlContext ddl, ViewDef view, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
         BindContext context = planner.context();
-        Query query = (Query) new SqlParser().parse(view.sql());
-        context.inStoredSql(() -> planner.plan(query));
-        ViewDef changed = view.withSql(SqlPrinter.rewrite(query, rewriters.apply(context.coercer())));
+        ViewDef changed = view.withSql(rewriteBound(view.sql(), planner, rewriters));
         ddl.schema().replaceObject(rewriteDefaults(changed, (column, value) -> {
             context.inStoredSql(
                     () -> planner.binder(new RowScope(), "DEFAULT expressions").bindAssigned(value, column));
             return rewriters.apply(context.coercer());
         }));
+    }
+
+    static String rewriteBound(String sql, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
+        Query query = (Query) new SqlParser().parse(sql);
+        planner.context().inStoredSql(() -> planner.plan(query));
+        return SqlPrinter.rewrite(query, rewriters.apply(planner.context().coercer()));
+    }
+
+    /** Rewrites the query of a locked view or materialized view. Does nothing for a table. */
+    static void rewriteQuery(DdlContext ddl, SchemaObject relation, SqlRewriter rewriter) {
+        StoredSql query = relation.query();
+        if (query != null) {
+            StoredSql changed = query.rewrite(sql -> SqlPrinter.rewrite(new SqlParser().parse(sql), rewriter));
+            if (relation instanceof ViewDef view) {
+                ddl.schema().replaceObject(view.withSql(changed.text()));
+            } else {
+                ddl.schema().setQuery((TableDef) relation, changed);
+            }
+        }
     }
 
     private static ViewDef rewriteDefaults(ViewDef view, BiFunction<ColumnDef, Expression, SqlRewriter> rewriters) {

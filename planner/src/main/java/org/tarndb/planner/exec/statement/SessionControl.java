@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.statement;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,9 @@ public interface SessionControl {
 
     /** Returns the statement's plan for the version that a scope reads, after locking the plan's tables and views. */
     StatementPlan lockedPlan(StatementScope scope);
+
+    /** Runs part of the command like a SECURITY DEFINER function with some settings, in a context of its own. */
+    void runAs(long userId, Map<String, String> settings, Cancellation cancellation, Consumer<StatementContext> part);
 
     SearchPath searchPath();
 

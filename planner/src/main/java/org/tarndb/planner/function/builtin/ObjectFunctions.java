@@ -177,7 +177,7 @@ final class ObjectFunctions implements FunctionLibrary {
                 d,
                 "pg_get_viewdef(regclass [, pretty boolean]) -> text",
                 "Query of a view.",
-                a -> relation(a, 0).map(relation -> relation.object() instanceof ViewDef view ? view.sql() : null));
+                a -> relation(a, 0).map(PgRelation::query));
         lookup(
                 d,
                 "pg_get_serial_sequence(regclass, column_name text) -> text",
@@ -388,8 +388,8 @@ final class ObjectFunctions implements FunctionLibrary {
         return objects(a)
                 .withOid(table.oid())
                 .relations('i')
-                .filter(index -> table.kind() == 'r'
-                        && index.table().id() == table.table().id())
+                .filter(index ->
+                        table.isStored() && index.table().id() == table.table().id())
                 .mapToLong(index -> size(a, index))
                 .sum();
     }

@@ -1,0 +1,184 @@
+package org.tarndb.planner.command.ddl;
+
+import static java.util.Objects.requireNonNull;
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.CreateTableAs;
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.Refresh;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.modify.RowAssembler;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.RowWriter;
+import org.tarndb.txn.Upsert;
+import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.job.RefreshJob;
+
+/**
+ * One execution of CREATE or REFRESH MATERIALIZED VIEW. A refresh truncates the view's table and inserts the rows of its
+ * query in the session's transaction, so readers see the old rows until that commits.
+ */
+public final class MaterializedViews {
+    /** The settings under which the query runs, so that the owner's functions cannot find the caller's objects. */
+    private static final Map<String, String> SETTINGS = Map.of("search_path", "pg_catalog, pg_temp");
+
+    private final SessionControl session;
+    private final CreateTableAsPlan.SourcePlanner sources;
+    private @Nullable RefreshJob job;
+    private long count;
+
+    private MaterializedViews(SessionControl session, CreateTableAsPlan.SourcePlanner sources) {
+        this.session = session;
+        this.sources = sources;
+    }
+
+    public static CommandPlan planCreate(
+            CreateTableAs node, CreateViewPlan views, CreateTableAsPlan.SourcePlanner sources) {
+        return new CommandPlan() {
+            @Override
+            public @Nullable Rows run(SessionControl session) {
+                return execute(session).rows();
+            }
+
+            @Override
+            public Result execute(SessionControl session) {
+                MaterializedViews execution = new MaterializedViews(session, sources);
+                DdlContext.run(session, ddl -> execution.create(ddl, node, views));
+                return Result.ofCount(execution.count);
+            }
+        };
+    }
+
+    private void create(DdlContext ddl, CreateTableAs node, CreateViewPlan views) {
+        count = 0;
+        ObjectName name = ddl.nameForCreate(node.name(), false);
+        if (!ddl.reserve(name, node.ifNotExists())) {
+            return;
+        }
+        CreateViewPlan.Definition definition = views.define(ddl, node.query(), node.columns(), node);
+        if (name.isTemporary() || definition.usesTemporary()) {
+            throw StatementErrors.unsupported("a materialized view that is or uses a temporary object", node);
+        }
+        definition.columns().forEach(column -> ddl.lockType(column, name));
+        TableDef view = ddl.schema()
+                .createMaterializedView(
+                        new TableSpec(name, definition.columns(), List.of(), "", List.of())
+                                .withOptions(TableCommands.validateOptions(node.options())),
+                        new TableDef.Materialization(definition.query(), node.withData()));
+        ddl.own(view);
+        if (node.withData()) {
+            fill(ddl, view);
+        }
+    }
+
+    public static void refresh(SessionControl session, Refresh node, CreateTableAsPlan.SourcePlanner sources) {
+        MaterializedViews execution = new MaterializedViews(session, sources);
+        boolean succeeded = false;
+        TarnException failure = null;
+        try {
+            DdlContext.run(session, ddl -> execution.refresh(ddl, node));
+            succeeded = true;
+        } catch (TarnException e) {
+            failure = e;
+            throw e;
+        } finally {
+            if (execution.job != null) {
+                execution.job.end(succeeded, failure);
+            }
+        }
+    }
+
+    private void refresh(DdlContext ddl, Refresh node) {
+        TableDef view = ddl.schema().lockToRefresh((TableDef)
+                ObjectHandler.of(ObjectType.MATERIALIZED_VIEW).resolve(ddl.names(), node.name()));
+        if (node.concurrently()) {
+            requireConcurrent(view, node);
+            if (job == null) {
+                job = session.database()
+                        .jobs()
+                        .startRefresh(view, session.cancellation(), session.jobListener()::onProgress);
+            }
+        }
+        ddl.schema().clearMaterializedView(view, node.withData());
+        if (node.withData()) {
+            fill(ddl, ddl.current(view));
+        }
+    }
+
+    private static void requireConcurrent(TableDef view, Refresh node) {
+        if (!view.isPopulated()) {
+            throw StatementErrors.unsupported("CONCURRENTLY on a materialized view that is not populated", node);
+        }
+        if (!node.withData()) {
+            throw errorAt(node, ErrorCode.SYNTAX_ERROR, "CONCURRENTLY and WITH NO DATA cannot be used together");
+        }
+        if (view.indexes().stream()
+                .noneMatch(index ->
+                        index.unique() && index.isActive() && !index.shape().isComputed())) {
+            throw errorAt(node, ErrorCode.OBJECT_NOT_IN_STATE, "cannot refresh " + view.describe() + " concurrently")
+                    .withHint("Create a unique index on some of its columns, without a WHERE clause.");
+        }
+    }
+
+    /** Runs the query of an empty view as the view's owner, and inserts the rows. */
+    private void fill(DdlContext ddl, TableDef view) {
+        Query query = (Query) new SqlParser().parse(requireNonNull(view.query()).text());
+        long owner = ddl.catalog().access().acl(ObjectAddress.of(view)).owner();
+        RowAssembler assembler = new RowAssembler(view, List.of());
+        RowWriter writer = ddl.scope().rows();
+        RefreshJob running = job;
+        session.runAs(owner, SETTINGS, running == null ? session.cancellation() : running.cancellation(), context -> {
+            try (Rows rows =
+                    sources.plan(query, ddl.scope(), context).open(ddl.scope().view(), context)) {
+                if (running == null) {
+                    writer.beginBulkInsert(view);
+                    for (; rows.next(); count++) {
+                        writer.insert(view, assembler.encode(rows.toArray(), context));
+                    }
+                } else {
+                    insertDistinct(rows, assembler, writer, running, context);
+                }
+            }
+        });
+    }
+
+    /** Inserts rows, and distinguishes a repeated row from a repeated key as PostgreSQL does. */
+    private static void insertDistinct(
+            Rows rows, RowAssembler assembler, RowWriter writer, RefreshJob job, StatementContext context) {
+        TableDef view = assembler.table();
+        Upsert upsert = writer.upsert(view, null, null);
+        for (job.start(); rows.next(); job.afterRow()) {
+            @Nullable Object[] values = rows.toArray();
+            byte[] row = assembler.encode(values, context);
+            Upsert.Conflict conflict = upsert.insert(row);
+            if (conflict == null) {
+                continue;
+            }
+            if (Arrays.stream(values).allMatch(Objects::nonNull)
+                    && IntStream.range(0, values.length)
+                            .allMatch(i -> Objects.deepEquals(values[i], writer.read(view, conflict.row(), i)))) {
+                throw new TarnException(
+                        ErrorCode.MORE_THAN_ONE_ROW, "new data for " + view.describe() + " contains duplicate rows");
+            }
+            writer.insert(view, row);
+            writer.checkUniqueKeys();
+        }
+    }
+}
