@@ -174,6 +174,18 @@ public final class ExpressionBinder {
         return fields;
     }
 
+    /** Replaces each {@code *} in a row of VALUES with the fields that it stands for. */
+    public RowConstructor expandStars(RowConstructor row) {
+        List<Expression> stars = row.values().stream()
+                .filter(value -> value instanceof WholeRow || (value instanceof FieldSelection all && all.field() == null))
+                .toList();
+        if (stars.isEmpty()) {
+            return row;
+        }
+        values(new RowConstructor(stars, row.position()));
+        return (RowConstructor) context.references().expand(row);
+    }
+
     /** Binds the values of a row constructor, which may remain untyped. */
     List<OutputColumn> values(RowConstructor row) {
         return values(row, List.of());

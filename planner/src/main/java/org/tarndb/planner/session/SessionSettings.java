@@ -219,7 +219,9 @@ final class SessionSettings {
         defineStored("idle_in_transaction_session_timeout", "0", "0");
         defineStored("intervalstyle", "postgres", "postgres");
         defineStored("plpgsql.check_asserts", "on", BOOLEAN);
-        defineStored("plpgsql.print_strict_params", "off", BOOLEAN);
+        defineStored("plpgsql.extra_errors", "none", "none");
+defineStored("plpgsql.extra_warnings", "none", "none");
+defineStored("plpgsql.print_strict_params", "off", BOOLEAN);
         defineStored("plpgsql.variable_conflict", "error", "error|use_variable|use_column");
         defineStored("jit", "off", BOOLEAN);
         defineStored("maintenance_work_mem", "64MB", "\\d+ *([kmg]b)?");

@@ -152,9 +152,10 @@ public final class DmlPlanner {
     }
 
     /** Creates one action per row. Returns a source only for a single row that calls a set-returning function. */
-    private @Nullable Plan insertValues(Insert node, List<RowConstructor> rows, ModifyScope scope) {
-        List<Expression> first = rows.get(0).values();
+    private @Nullable Plan insertValues(Insert node, List<RowConstructor> written, ModifyScope scope) {
         ExpressionBinder binder = planner.binder(new RowScope(), "VALUES");
+        List<RowConstructor> rows = written.stream().map(binder::expandStars).toList();
+        List<Expression> first = rows.get(0).values();
         if (rows.size() == 1
                 && first.stream()
                         .anyMatch(value ->

@@ -136,7 +136,8 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
     @Override
     public AnalyzedQuery visitValues(Values node) {
         List<List<Expr>> rows = new ArrayList<>();
-        for (RowConstructor row : node.rows()) {
+        List<RowConstructor> expanded = node.rows().stream().map(environment.binder(new RowScope(), "VALUES")::expandStars).toList();
+        for (RowConstructor row : expanded) {
             rows.add(bindRow(row));
             if (row.values().size() != rows.get(0).size()) {
                 throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
@@ -146,7 +147,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
                 "VALUES",
                 rows,
                 i -> "column" + (i + 1),
-                i -> node.rows().stream()
+                i -> expanded.stream()
                         .map(row ->
                                 environment.context().domains().of(row.values().get(i))));
         return AnalyzedQuery.of(environment.compilation().values(rows), columns);
