@@ -1,5 +1,6 @@
 package org.tarndb.jdbc;
 
+import org.tarndb.storage.type.TypeKind;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.Reader;
@@ -545,7 +546,22 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
     @Override
     public @Nullable Object getObject(int column) throws SQLException {
         ColumnReader reader = reader(column);
+        if (!wasNull && rows.columns().get(column - 1).type().kind() == TypeKind.REFCURSOR) {
+            return fetchCursor((String) rows.getObject(column - 1));
+        }
         return wasNull ? null : reader.readObject(rows, column - 1);
+    }
+
+    /** Returns the remaining rows of a cursor, as pgjdbc does. */
+    private ResultSet fetchCursor(String name) throws SQLException {
+        Statement fetch = connection.createStatement();
+        fetch.closeOnCompletion();
+        try {
+            return fetch.executeQuery("FETCH ALL FROM \"" + name.replace("\"", "\"\"") + '"');
+        } catch (SQLException e) {
+            fetch.close();
+            throw e;
+        }
     }
 
     @Override

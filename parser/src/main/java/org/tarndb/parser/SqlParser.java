@@ -82,12 +82,20 @@ public final class SqlParser {
         new SyntaxErrors(source, visible).checkTokens();
         PlParser parser = new PlParser(new BoundedTokenStream(PlTokens.convert(visible), poll));
         ProgramBuilder builder =
-                new ProgramBuilder(source, sql -> parse(sql, poll).statement());
+                new ProgramBuilder(source, sql -> parseEmbedded(sql, poll));
         return run(
                 parser,
                 () -> builder.program(parser.program()),
                 source,
                 token -> source.error(token, "syntax error " + SyntaxErrors.describeLocation(token), null));
+    }
+
+    private Statement parseEmbedded(String sql, Runnable poll) {
+        ParsedSql parsed = parse(sql, poll);
+        if (parsed.parameterCount() > 0 && !sql.matches("(?s).*\\$\\d.*")) {
+            throw new ParseException(new Position(1, 1, 0), "a routine cannot contain the parameter marker ?", null);
+        }
+        return parsed.statement();
     }
 
     private interface Production<T> {

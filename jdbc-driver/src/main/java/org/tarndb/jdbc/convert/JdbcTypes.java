@@ -38,7 +38,8 @@ public final class JdbcTypes {
             case TIME -> Types.TIME;
             case TIMESTAMP -> Types.TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> Types.TIMESTAMP_WITH_TIMEZONE;
-            case UNKNOWN -> Types.NULL;
+            case REFCURSOR -> Types.REF_CURSOR;
+case UNKNOWN -> Types.NULL;
             default -> Types.OTHER;
         };
     }
@@ -91,7 +92,8 @@ public final class JdbcTypes {
             case Types.TIME, Types.TIME_WITH_TIMEZONE -> SqlType.TIME;
             case Types.TIMESTAMP -> SqlType.TIMESTAMP;
             case Types.TIMESTAMP_WITH_TIMEZONE -> SqlType.TIMESTAMP_TZ;
-            case Types.NULL, Types.OTHER, Types.JAVA_OBJECT, Types.ARRAY -> SqlType.UNKNOWN;
+            case Types.REF_CURSOR -> SqlType.REFCURSOR;
+case Types.NULL, Types.OTHER, Types.JAVA_OBJECT, Types.ARRAY -> SqlType.UNKNOWN;
             default ->
                 throw SqlErrors.of(ErrorCode.FEATURE_NOT_SUPPORTED, "JDBC type " + typeCode + " is not supported");
         };

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ArithmeticErrors;
 import org.tarndb.planner.function.Decimals;
 import org.tarndb.planner.function.EvaluationContext;
@@ -80,15 +81,30 @@ final class Arithmetic {
                 if (nullable && result.isNull(i)) {
                     continue;
                 }
-                values[i] = switch (function) {
-                    case ADD -> Math.addExact(a[i], b[i]);
-                    case SUBTRACT -> Math.subtractExact(a[i], b[i]);
-                    case MULTIPLY -> Math.multiplyExact(a[i], b[i]);
-                    case DIVIDE -> divide(a[i], b[i]);
-                    default -> remainder(a[i], b[i]);
-                };
-            }
-        }
+                values[i] = compute(a[i], b[i]);
+}
+}
+
+private long compute(long a, long b) {
+return switch (function) { case ADD -> Math.addExact(a, b); case SUBTRACT -> Math.subtractExact(a, b); case MULTIPLY -> Math.multiplyExact(a, b); case DIVIDE -> divide(a, b); default -> remainder(a, b); };
+}
+
+@Override
+@Nullable
+Object scalar(EvaluationContext context) {
+Object a = left.scalar(context);
+Object b = right.scalar(context);
+if (a == null || b == null) {
+return null;
+}
+try {
+long result = compute((Long) a, (Long) b);
+Numbers.checkRange(result, source().type());
+return result;
+} catch (ArithmeticException e) {
+throw ArithmeticErrors.overflow(source().toString(), source().type());
+}
+}
 
         private static long divide(long a, long b) {
             if (b == 0) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.jspecify.annotations.Nullable;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.tarndb.planner.function.EvaluationContext;
@@ -90,7 +91,13 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
         }
 
         @Override
-        boolean isConstant() {
+@Nullable
+Object scalar(EvaluationContext context) {
+return operand.scalar(context);
+}
+
+@Override
+boolean isConstant() {
             return operand.isConstant();
         }
 

@@ -1,5 +1,7 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.storage.type.Representation;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Intrinsic;
@@ -60,7 +62,18 @@ final class ComparisonEvaluator extends CompiledExpr {
         return result;
     }
 
-    private boolean accepts(int order) {
+    @Override
+@Nullable
+Object scalar(EvaluationContext context) {
+if (commonType.representation() != Representation.LONG) {
+return super.scalar(context);
+}
+Object a = left.scalar(context);
+Object b = right.scalar(context);
+return a == null || b == null ? null : accepts(Long.compare((Long) a, (Long) b));
+}
+
+private boolean accepts(int order) {
         return (accepted >> (Integer.signum(order) + 1) & 1) != 0;
     }
 

@@ -77,9 +77,13 @@ public abstract class CompiledExpr {
 
     /** Evaluates an expression that has no column references. */
     public final @Nullable Object value(EvaluationContext context) {
-        return mayComputeLargeValues()
-                ? context.bounded(inner -> evaluate(ONE_ROW, inner)).get(0)
-                : evaluate(ONE_ROW, context).get(0);
+        return mayComputeLargeValues() ? context.bounded(inner -> evaluate(ONE_ROW, inner)).get(0) : scalar(context);
+    }
+
+    /** Computes the {@link #value}. The evaluators that loops in routines use most override this to avoid vectors. */
+    @Nullable
+    Object scalar(EvaluationContext context) {
+        return evaluate(ONE_ROW, context).get(0);
     }
 
     /** Returns conditions that select the same rows as this one when they are applied in order. */

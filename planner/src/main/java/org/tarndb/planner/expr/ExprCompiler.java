@@ -148,7 +148,13 @@ public final class ExprCompiler {
         }
 
         @Override
-        boolean isConstant() {
+@Nullable
+Object scalar(EvaluationContext context) {
+return value.apply(context);
+}
+
+@Override
+boolean isConstant() {
             return true;
         }
 
@@ -174,8 +180,14 @@ public final class ExprCompiler {
         }
 
         @Override
-        public ColumnVector evaluate(Batch input, EvaluationContext context) {
-            if (input.size() == 0) {
+@Nullable
+Object scalar(EvaluationContext context) {
+return node.scalar(context);
+}
+
+@Override
+public ColumnVector evaluate(Batch input, EvaluationContext context) {
+if (input.size() == 0) {
                 return ColumnVector.of(node.representation(), input.positions());
             }
             ColumnVector singleValue = node.evaluate(ONE_ROW, context);

@@ -57,6 +57,9 @@ final class RoutineCalls {
     private @Nullable Catalog cachedFor;
     private int depth;
 
+    /** The greatest depth that the outermost call has checked. Only statements repeat the check, which is slow. */
+    private int checkedDepth;
+
     /** The number of running routines that cannot end the transaction. */
     private int atomicDepth;
 
@@ -75,6 +78,10 @@ final class RoutineCalls {
                 throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "language \"" + name + "\" does not exist")
                         .withHint("The available languages are sql and plpgsql.");
         };
+    }
+
+    int depth() {
+        return depth;
     }
 
     /** Returns whether a running routine prevents COMMIT and ROLLBACK. */
@@ -100,7 +107,10 @@ final class RoutineCalls {
         depth++;
         atomicDepth += atomic;
         try {
-            StackDepth.check(depth);
+            if (depth > checkedDepth || depth == 1) {
+StackDepth.check(depth);
+checkedDepth = depth;
+}
             if (!attributes.changesSession()) {
                 return invoke(routine, new Invocation(arguments, caller, rows, trigger));
             }

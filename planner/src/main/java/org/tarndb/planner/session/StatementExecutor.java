@@ -791,9 +791,12 @@ final class StatementExecutor {
                 long limit,
                 Cancellation cancellation) {
             cancellation.throwIfCancelled();
-            calls++;
-            try {
-                DefaultPreparedSql prepared = statement.get();
+            if (session.routines().depth() > calls + 1) {
+StackDepth.check(session.routines().depth()); // Simple expressions call routines without statements.
+}
+calls++;
+try {
+DefaultPreparedSql prepared = statement.get();
                 nestedMaxRows = limit;
                 return StatementExecutor.this.execute(prepared, values, 0, cancellation, caller, mode);
             } catch (StackOverflowError e) {

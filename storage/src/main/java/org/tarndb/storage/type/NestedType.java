@@ -100,6 +100,9 @@ abstract class NestedType extends SqlType {
     public final long heapBytes(Object value) {
         List<@Nullable Object> elements = elements(value);
         long bytes = 2 * OBJECT_BYTES;
+        if (kind() == TypeKind.ARRAY && element().representation() != Representation.OBJECT) {
+            return bytes + elements.size() * (Long.BYTES + OBJECT_BYTES);
+        }
         for (int i = 0; i < elements.size(); i++) {
             Object element = elements.get(i);
             bytes += Long.BYTES + (element == null ? 0 : typeAt(i).heapBytes(element));

@@ -81,7 +81,10 @@ public final class DmlPlanner {
         QualifiedName name = node.table();
         Identifier alias = node.alias();
         this.planner = planner;
-        this.relation = WriteTarget.of(name, eventsOf(node), planner);
+        if (planner.context().transitionTable(name) != null) {
+throw StatementErrors.unsupported("modifying a transition table", name);
+}
+this.relation = WriteTarget.of(name, eventsOf(node), planner);
         this.table = relation.table();
         this.target = new TargetTable(relation, planner.context());
         this.returningItems = node.returning();

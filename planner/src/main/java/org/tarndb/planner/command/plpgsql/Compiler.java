@@ -171,7 +171,7 @@ final class Compiler {
             int field = found.field == null ? -1 : Converter.fieldIndex(row, found.field);
             if (found.field == null || field >= 0) {
                 return field >= 0
-                        ? Converter.declare(row.fields().get(field))
+                        ? ColumnDef.of(row.fields().get(field))
                         : type == null ? null : type.declaration();
             }
         }
@@ -289,7 +289,7 @@ final class Compiler {
     }
 
     private static Step assignment(PlStatement.Assignment node, BlockScope scope) {
-        Target target = node.selectors().isEmpty() ? Target.of(node.target(), scope) : Target.of(node, scope);
+        Target target = Target.of(node.target(), node.selectors(), scope);
         Fragment value = scope.fragment(node.value()).assignedTo(target.type());
         return frame -> {
             Object result = value.evaluate(frame);

@@ -47,10 +47,6 @@ final class Converter {
         return BindContext.of(names.catalog(), names.path());
     }
 
-    static ColumnDef declare(SqlType.Field field) {
-        return new ColumnDef(field.name(), field.type(), true, null).withDomain((DomainDef.Use) field.domain());
-    }
-
     /** Returns the position of a field in a row type, or -1. */
     static int fieldIndex(SqlType row, String name) {
         for (int i = 0; row.kind() == TypeKind.ROW && i < row.fields().size(); i++) {
@@ -83,7 +79,7 @@ final class Converter {
     }
 
     private void chooseMethod(SqlType from) {
-        // The fields of an anonymous row may have lost their domains.
+        
         isIdentity = type.kind() == TypeKind.ROW
                 ? from.equals(type)
                 : Casts.isIdentity(from, type) && type.kind() != TypeKind.CHAR;
@@ -109,7 +105,7 @@ final class Converter {
     private List<@Nullable Object> convertFields(List<@Nullable Object> values, List<SqlType.Field> from, Frame frame) {
         if (fields == null) {
             fields = type.fields().stream()
-                    .map(field -> new Converter(declare(field), names))
+                    .map(field -> new Converter(ColumnDef.of(field), names))
                     .toList();
         }
         @Nullable Object[] row = new @Nullable Object[fields.size()];

@@ -94,7 +94,7 @@ final class Fragment {
             variableType = type;
             fieldIndex = field == null ? -1 : Converter.fieldIndex(type, field);
             declaration = fieldIndex >= 0
-                    ? Converter.declare(type.fields().get(fieldIndex))
+                    ? ColumnDef.of(type.fields().get(fieldIndex))
                     : new ColumnDef("", type, true, null)
                             .withDomain(
                                     declared == null

@@ -1,5 +1,25 @@
 package org.tarndb.planner.command.plpgsql;
 
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.planner.analyzer.ColumnPart;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import java.util.Objects;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.parser.ast.plpgsql.Sql;
+import org.tarndb.parser.ast.expression.Subscript;
+import org.tarndb.parser.ast.expression.Slice;
+import org.tarndb.parser.ast.expression.Parameter;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -44,17 +64,22 @@ abstract class Target {
 
     /** Resolves a variable or a field. Throws ASSIGNMENT_TO_CONSTANT or SYNTAX_ERROR. */
     static Target of(QualifiedName name, BlockScope scope) {
-        Fragment.Reference found = scope.require(name);
-        requireAssignable(found.variable, name);
-        List<String> fields =
-                name.texts().subList(found.name.size(), name.parts().size());
-        return fields.isEmpty()
-                ? of(found.variable)
-                : new Field(found.variable, fields, scope.unit().names());
+        return of(name, List.of(), scope);
     }
 
-    static Target of(PlStatement.Assignment node, BlockScope scope) {
-        throw StatementErrors.unsupported("assignment to a subscript", node);
+    /** Resolves a variable or a part of one, like {@link #of(QualifiedName, BlockScope)}. */
+    static Target of(QualifiedName name, List<PlStatement.Selector> selectors, BlockScope scope) {
+        Fragment.Reference found = scope.require(name);
+        requireAssignable(found.variable, name);
+        List<PlStatement.Selector> path = new ArrayList<>();
+        name.parts().stream().skip(found.name.size()).forEach(field -> path.add(new PlStatement.Selector(field, null, null, false)));
+        path.addAll(selectors);
+        if (path.isEmpty()) {
+            return of(found.variable);
+        }
+        return found.field != null && path.size() == 1
+                ? new Field(found.variable, found.field, scope.unit().names())
+                : new Part(found.variable, path, scope);
     }
 
     static void requireAssignable(Variable variable, Node node) {
@@ -109,70 +134,115 @@ abstract class Target {
         };
     }
 
-    /** A field of a row variable, or a field of that field. */
+    private static SqlType requireAssigned(Variable variable, Frame frame) {
+        SqlType type = frame.types[variable.slot()];
+        if (type.kind() == TypeKind.UNKNOWN) {
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "record \"" + variable.name() + "\" is not assigned yet");
+        }
+        return type;
+    }
+
+    /** A field of a row variable. */
     private static final class Field extends Target {
         private final Variable variable;
-        private final List<String> path;
+        private final String name;
         private final NameResolver names;
-        private final int[] indexes;
-        private final int[] widths;
-        private final List<Converter> converters = new ArrayList<>();
         private @Nullable SqlType rowType;
+        private @Nullable Converter converter;
+        private int index;
 
-        Field(Variable variable, List<String> path, NameResolver names) {
+        Field(Variable variable, String name, NameResolver names) {
             this.variable = variable;
-            this.path = path;
+            this.name = name;
             this.names = names;
-            this.indexes = new int[path.size()];
-            this.widths = new int[path.size()];
         }
 
         @Override
-        @SuppressWarnings("ReferenceEquality") // This avoids comparing the fields.
         void assign(Frame frame, @Nullable Object value, SqlType from) {
-            SqlType type = frame.types[variable.slot()];
-            if (type != rowType && !type.equals(rowType)) {
-                resolve(type);
-            }
-            rowType = type;
-            Object row = replace(frame.values[variable.slot()], 0, value, from, frame);
-            Converter declared = variable.type();
-            frame.set(variable.slot(), declared == null ? row : declared.convert(row, type, frame), type);
-        }
-
-        private void resolve(SqlType variableType) {
-            if (variableType.kind() == TypeKind.UNKNOWN) {
-                throw new TarnException(
-                        ErrorCode.OBJECT_NOT_IN_STATE, "record \"" + variable.name() + "\" is not assigned yet");
-            }
-            rowType = null;
-            converters.clear();
-            SqlType type = variableType;
-            for (int i = 0; i < indexes.length; i++) {
-                indexes[i] = Converter.fieldIndex(type, path.get(i));
-                if (indexes[i] < 0) {
+            SqlType type = requireAssigned(variable, frame);
+            if (converter == null || !type.equals(rowType)) {
+                int found = Converter.fieldIndex(type, name);
+                if (found < 0) {
                     throw new TarnException(
-                            ErrorCode.UNDEFINED_COLUMN,
-                            "record \"" + (i == 0 ? variable.name() : path.get(i - 1)) + "\" has no field \""
-                                    + path.get(i) + "\"");
+                            ErrorCode.UNDEFINED_COLUMN, "record \"" + variable.name() + "\" has no field \"" + name + "\"");
                 }
-                widths[i] = type.fields().size();
-                converters.add(new Converter(Converter.declare(type.fields().get(indexes[i])), names));
-                type = converters.get(i).type();
+                converter = new Converter(ColumnDef.of(type.fields().get(found)), names);
+                index = found;
+                rowType = type;
+            }
+            Object old = frame.values[variable.slot()];
+            @Nullable Object[] fields = old == null ? new @Nullable Object[type.fields().size()] : SqlType.elements(old).toArray();
+            fields[index] = converter.convert(value, from, frame);
+            variable.assign(frame, Arrays.asList(fields), type);
+        }
+    }
+
+    /** An element, a slice or a nested field. It is bound as {@code $1[$3].name[$4] = $2}. */
+    private static final class Part extends Target {
+        private final Variable variable;
+        private final BlockScope scope;
+        private final List<Expression> steps = new ArrayList<>();
+        private final List<Fragment> subscripts = new ArrayList<>();
+        private @Nullable Binding binding;
+
+        private record Binding(List<SqlType> types, Converter value, CompiledExpr result) {}
+
+        Part(Variable variable, List<PlStatement.Selector> path, BlockScope scope) {
+            this.variable = variable;
+            this.scope = scope;
+            Expression node = new Parameter(0, Position.NONE);
+            for (PlStatement.Selector selector : path) {
+                Expression lower = subscript(selector.lower());
+                Expression upper = subscript(selector.upper());
+                node = selector.field() != null
+                        ? new FieldSelection(node, selector.field(), Position.NONE)
+                        : selector.slice()
+                                ? new Slice(node, lower, upper, Position.NONE)
+                                : new Subscript(node, Objects.requireNonNull(lower), Position.NONE);
+                steps.add(node);
             }
         }
 
-        private Object replace(@Nullable Object row, int level, @Nullable Object value, SqlType from, Frame frame) {
-            @Nullable
-            Object[] fields = row == null
-                    ? new @Nullable Object[widths[level]]
-                    : SqlType.elements(row).toArray();
-            Converter converter = converters.get(level);
-            int index = indexes[level];
-            fields[index] = level == indexes.length - 1
-                    ? converter.convert(value, from, frame)
-                    : converter.convert(replace(fields[index], level + 1, value, from, frame), converter.type(), frame);
-            return Arrays.asList(fields);
+        private @Nullable Expression subscript(@Nullable Sql sql) {
+            if (sql == null) {
+                return null;
+            }
+            subscripts.add(scope.fragment(sql));
+            return new Parameter(subscripts.size() + 1, Position.NONE);
+        }
+
+        @Override
+        void assign(Frame frame, @Nullable Object value, SqlType from) {
+            SqlType type = requireAssigned(variable, frame);
+            if (type.lowerBound() == 0) {
+                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "assignment to a part of TG_ARGV is not supported");
+            }
+            Parameters arguments = new Parameters(subscripts.size() + 2);
+            arguments.set(0, type, frame.values[variable.slot()]);
+            List<SqlType> types = new ArrayList<>(List.of(type, SqlType.UNKNOWN));
+            for (Fragment subscript : subscripts) {
+                Object index = subscript.evaluate(frame);
+                arguments.set(types.size(), frame.lastType, index);
+                types.add(frame.lastType);
+            }
+            Binding bound = binding != null && binding.types.equals(types) ? binding : bind(types);
+            binding = bound;
+            arguments.set(1, bound.value.type(), bound.value.convert(value, from, frame));
+            frame.arguments = arguments;
+            variable.assign(frame, bound.result.value(frame), type);
+        }
+
+        private Binding bind(List<SqlType> types) {
+            NameResolver names = scope.unit().names();
+            BindContext context = new BindContext(names, new ParameterTypes(new ArrayList<>(types)), Cancellation.never());
+            Converter declared = variable.type();
+            ColumnPart part = new ColumnPart(
+                    declared == null ? new ColumnDef(variable.name(), types.get(0), true, null) : declared.declaration().withName(variable.name()),
+                    steps,
+                    new ExpressionBinder(context, new RowScope(), "assignment"),
+                    context);
+            Expr result = part.assign(new ParameterRef(0, types.get(0)), new ParameterRef(1, part.target().type()), expr -> expr);
+            return new Binding(types, new Converter(part.target().withDomain(null), names), ExprCompiler.compile(result));
         }
     }
 }

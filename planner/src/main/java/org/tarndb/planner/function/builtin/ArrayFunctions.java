@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
+import java.util.Arrays;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -214,7 +215,9 @@ final class ArrayFunctions implements FunctionLibrary {
 
     private static List<?> concat(List<?> first, List<?> second) {
         checkLength((long) first.size() + second.size());
-        return Stream.concat(first.stream(), second.stream()).toList();
+        @Nullable Object[] both = first.toArray(new @Nullable Object[first.size() + second.size()]);
+        System.arraycopy(second.toArray(), 0, both, first.size(), second.size());
+        return Arrays.asList(both);
     }
 
     private static SqlType comparableElement(Arguments a) {
