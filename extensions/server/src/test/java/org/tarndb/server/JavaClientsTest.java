@@ -1,5 +1,8 @@
 package org.tarndb.server;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import org.postgresql.util.PSQLWarning;
+import org.postgresql.util.PSQLException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.TestServer.assertState;
@@ -91,6 +94,29 @@ class JavaClientsTest {
                     assertEquals(value, row.getObject(1, value.getClass()));
                 }
             }
+        }
+    }
+
+    @Test
+    void receivesCursorsNoticesAndErrorContextsFromRoutines() throws SQLException {
+        try (Connection connection = server.connect("");
+                Statement statement = connection.createStatement()) {
+            statement.execute("""
+                    CREATE FUNCTION numbers(n int) RETURNS refcursor LANGUAGE plpgsql AS $$ DECLARE c refcursor; BEGIN
+                        RAISE NOTICE 'opening %', 2 / n USING HINT = 'Fetch it.';
+                        OPEN c FOR SELECT generate_series(7, 7 + n);
+                        RETURN c;
+                    END $$""");
+            statement.execute("DO $$ BEGIN INSERT INTO t VALUES (1); COMMIT; DELETE FROM t; ROLLBACK; END $$");
+            connection.setAutoCommit(false);
+            ResultSet result = statement.executeQuery("SELECT numbers(id) FROM t");
+            assertEquals("Fetch it.", ((PSQLWarning) statement.getWarnings()).getServerErrorMessage().getHint());
+            assertTrue(result.next());
+            ResultSet cursor = (ResultSet) result.getObject(1);
+            assertTrue(cursor.next() && cursor.next());
+            assertEquals(8, cursor.getInt(1));
+            PSQLException error = assertThrows(PSQLException.class, () -> statement.execute("SELECT numbers(0)"));
+            assertEquals("PL/pgSQL function numbers(integer) line 2 at RAISE", error.getServerErrorMessage().getWhere());
         }
     }
 

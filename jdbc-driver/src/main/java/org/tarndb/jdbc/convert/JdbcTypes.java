@@ -92,7 +92,6 @@ case UNKNOWN -> Types.NULL;
             case Types.TIME, Types.TIME_WITH_TIMEZONE -> SqlType.TIME;
             case Types.TIMESTAMP -> SqlType.TIMESTAMP;
             case Types.TIMESTAMP_WITH_TIMEZONE -> SqlType.TIMESTAMP_TZ;
-            case Types.REF_CURSOR -> SqlType.REFCURSOR;
 case Types.NULL, Types.OTHER, Types.JAVA_OBJECT, Types.ARRAY -> SqlType.UNKNOWN;
             default ->
                 throw SqlErrors.of(ErrorCode.FEATURE_NOT_SUPPORTED, "JDBC type " + typeCode + " is not supported");

@@ -1,5 +1,6 @@
 package org.tarndb.benchmarks.compare;
 
+import java.util.EnumSet;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,14 +22,14 @@ public final class CompareCommand extends BaseCommand {
             names = "--suite",
             split = ",",
             paramLabel = "NAME",
-            description = "Any of ${COMPLETION-CANDIDATES} (default: all).")
-    List<Suite> suites = List.of(Suite.values());
+            description = "Any of ${COMPLETION-CANDIDATES} (default: all but ROUTINES).")
+List<Suite> suites = List.copyOf(EnumSet.complementOf(EnumSet.of(Suite.ROUTINES)));
 
     @Option(
             names = "--engine",
             split = ",",
             paramLabel = "NAME",
-            description = "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all), and POSTGRESQL for the TPCC suites.")
+            description = "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all), and POSTGRESQL for TPCC and ROUTINES.")
     List<Engine> engines = List.of(Engine.TARN, Engine.H2, Engine.HSQLDB, Engine.SQLITE, Engine.DUCKDB);
 
     @Option(

@@ -26,12 +26,14 @@ enum Suite {
     /** TPC-C-style transactions on unsynced files. One million rows stands for two warehouses of the specified size. */
     TPCC,
     /** The same transactions, synced at every commit. */
-    TPCC_SYNC;
+    TPCC_SYNC,
+    /** PL/pgSQL loops, calls and triggers on unsynced files. */
+    ROUTINES;
 
-    Engine.Storage storage() {
+Engine.Storage storage() {
         return switch (this) {
             case MEMORY, PLANNING -> Engine.Storage.MEMORY;
-            case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC -> Engine.Storage.FILE;
+            case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES -> Engine.Storage.FILE;
             case SYNC, TPCC_SYNC -> Engine.Storage.SYNCED_FILE;
         };
     }
@@ -46,7 +48,8 @@ enum Suite {
             case SYNC -> engine != Engine.H2 && engine != Engine.POSTGRESQL;
             case TPCC -> engine == Engine.H2 || TPCC_SYNC.includes(engine);
             case TPCC_SYNC -> engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL;
-            case UNCACHED, PATTERNS -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
+            case ROUTINES -> engine.isTarn() || engine == Engine.POSTGRESQL;
+case UNCACHED, PATTERNS -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             default -> engine != Engine.POSTGRESQL;
         };
     }
@@ -61,7 +64,8 @@ enum Suite {
                 case UNCACHED -> workloads.uncachedFile();
                 case PLANNING -> workloads.newStatements();
                 case STARTUP -> workloads.startup();
-                case PATTERNS -> Patterns.run(trial);
+                case ROUTINES -> workloads.routines();
+case PATTERNS -> Patterns.run(trial);
                 case TPCH -> new Tpch(trial, connection).run();
                 case TPCC -> new Tpcc(trial).run(connection, "file");
                 case TPCC_SYNC -> new Tpcc(trial).run(connection, "fsync");

@@ -152,6 +152,42 @@ final class Workloads {
         trial.report(new Measurement(workload, "ms", millis / STATEMENTS, false, answer));
     }
 
+    /** Each workload is one statement, so that the network does not count. */
+    void routines() throws SQLException {
+        trial.target.execute("""
+                CREATE FUNCTION count_up(n int) RETURNS bigint LANGUAGE plpgsql AS $$
+                DECLARE total bigint := 0;
+                BEGIN
+                    FOR i IN 1..n LOOP
+                        IF i % 3 = 0 THEN total := total + i; ELSE total := total - 1; END IF;
+                    END LOOP;
+                    RETURN total;
+                END $$;
+                CREATE FUNCTION fibonacci(n int) RETURNS int LANGUAGE plpgsql AS $$
+                BEGIN
+                    RETURN CASE WHEN n < 2 THEN n ELSE fibonacci(n - 1) + fibonacci(n - 2) END;
+                END $$;
+                CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS $$
+                BEGIN
+                    NEW.updated_at := now();
+                    RETURN NEW;
+                END $$;
+                CREATE TABLE plain (id int PRIMARY KEY, n int, updated_at timestamptz);
+                CREATE TABLE touched (id int PRIMARY KEY, n int, updated_at timestamptz);
+                INSERT INTO plain SELECT id, 0, now() FROM generate_series(1, 10000) id;
+                INSERT INTO touched TABLE plain;
+                CREATE TRIGGER touch BEFORE UPDATE ON touched FOR EACH ROW EXECUTE FUNCTION touch()""");
+        trial.measureQuery("PL/pgSQL loop", connection, "SELECT count_up(" + trial.rows + ")", 2);
+        trial.measureQuery("Recursive calls", connection, "SELECT fibonacci(20)", 2);
+        for (String table : List.of("plain", "touched")) {
+            trial.measureQuery(
+                    table.equals("plain") ? "Update without a trigger" : "Update with an updated_at trigger",
+                    connection,
+                    "WITH changed AS (UPDATE " + table + " SET n = n + 1 RETURNING id) SELECT count(*) FROM changed",
+                    2);
+        }
+    }
+
     void startup() throws SQLException, IOException, InterruptedException {
         loadAndCheckpoint();
         trial.engine.shutDown(trial.target);
