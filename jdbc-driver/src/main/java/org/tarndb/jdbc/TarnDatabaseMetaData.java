@@ -835,7 +835,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public boolean supportsRefCursors() {
-return true;
+        return true;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.tarndb.jdbc;
 
-import org.tarndb.storage.type.TypeKind;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.Reader;
@@ -38,6 +37,7 @@ import org.tarndb.planner.api.ScrollableRows;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * A read-only JDBC result set. It shows the database as of the start of its query and by default stays readable after commit or

@@ -71,7 +71,8 @@ class PlPgSqlTest {
     void keepsNoticesAndReportsTheLineOfAnError() throws SQLException {
         SQLException error = failure("DO $$ BEGIN RAISE NOTICE 'n';\nRAISE unique_violation; END $$");
         assertTrue(error instanceof SQLIntegrityConstraintViolationException);
-        assertEquals("unique_violation\n  Where: PL/pgSQL function inline_code_block line 2 at RAISE", error.getMessage());
+        assertEquals(
+                "unique_violation\n  Where: PL/pgSQL function inline_code_block line 2 at RAISE", error.getMessage());
         assertEquals(List.of("00000 n"), warnings());
     }
 
@@ -89,12 +90,12 @@ class PlPgSqlTest {
     @Test
     void chargesVariablesAndSpillsRows() throws SQLException {
         statement.execute("""
-                CREATE FUNCTION hold(n int) RETURNS int LANGUAGE plpgsql AS $$ DECLARE s text := repeat('x', 100000);
+                CREATE FUNCTION hold(n int) RETURNS int LANGUAGE plpgsql AS $$ DECLARE s text := repeat('x', 1000000);
                 BEGIN RETURN CASE WHEN n = 0 THEN 0 ELSE hold(n - 1) END; END $$;
                 CREATE FUNCTION many() RETURNS SETOF text LANGUAGE plpgsql AS $$
                 BEGIN FOR i IN 1..500 LOOP RETURN NEXT repeat('x', 10000); END LOOP; END $$""");
-        assertEquals("53200", failure("SELECT hold(50)").getSQLState());
-        statement.execute("SELECT hold(10)"); // The failed call has released its memory.
+        assertEquals("53200", failure("SELECT hold(100)").getSQLState());
+        statement.execute("SELECT hold(3)"); // The failed call has released its memory.
         ResultSet total = statement.executeQuery("SELECT sum(length(many)) FROM many()");
         assertTrue(total.next());
         assertEquals(5_000_000, total.getLong(1));
@@ -105,7 +106,8 @@ class PlPgSqlTest {
         for (String[] pair : new String[][] {{"BEGIN ", "END; "}, {"IF true THEN ", "END IF; "}}) {
             assertEquals(
                     "54001",
-                    failure("DO $$ BEGIN " + pair[0].repeat(2000) + pair[1].repeat(2000) + "END $$").getSQLState());
+                    failure("DO $$ BEGIN " + pair[0].repeat(2000) + pair[1].repeat(2000) + "END $$")
+                            .getSQLState());
         }
     }
 }

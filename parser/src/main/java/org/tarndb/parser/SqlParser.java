@@ -81,8 +81,7 @@ public final class SqlParser {
         List<Token> visible = visibleTokens(new SqlTokens(code), source);
         new SyntaxErrors(source, visible).checkTokens();
         PlParser parser = new PlParser(new BoundedTokenStream(PlTokens.convert(visible), poll));
-        ProgramBuilder builder =
-                new ProgramBuilder(source, sql -> parseEmbedded(sql, poll));
+        ProgramBuilder builder = new ProgramBuilder(source, sql -> parseEmbedded(sql, poll));
         return run(
                 parser,
                 () -> builder.program(parser.program()),

@@ -1,9 +1,7 @@
 package org.tarndb.server;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import org.postgresql.util.PSQLWarning;
-import org.postgresql.util.PSQLException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.TestServer.assertState;
 import static org.tarndb.server.TestServer.run;
@@ -45,6 +43,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.PSQLWarning;
 
 /** pgjdbc, HikariCP and Hibernate with its PostgreSQL dialect. */
 class JavaClientsTest {
@@ -110,13 +110,19 @@ class JavaClientsTest {
             statement.execute("DO $$ BEGIN INSERT INTO t VALUES (1); COMMIT; DELETE FROM t; ROLLBACK; END $$");
             connection.setAutoCommit(false);
             ResultSet result = statement.executeQuery("SELECT numbers(id) FROM t");
-            assertEquals("Fetch it.", ((PSQLWarning) statement.getWarnings()).getServerErrorMessage().getHint());
+            assertEquals(
+                    "Fetch it.",
+                    ((PSQLWarning) statement.getWarnings())
+                            .getServerErrorMessage()
+                            .getHint());
             assertTrue(result.next());
             ResultSet cursor = (ResultSet) result.getObject(1);
             assertTrue(cursor.next() && cursor.next());
             assertEquals(8, cursor.getInt(1));
             PSQLException error = assertThrows(PSQLException.class, () -> statement.execute("SELECT numbers(0)"));
-            assertEquals("PL/pgSQL function numbers(integer) line 2 at RAISE", error.getServerErrorMessage().getWhere());
+            assertEquals(
+                    "PL/pgSQL function numbers(integer) line 2 at RAISE",
+                    error.getServerErrorMessage().getWhere());
         }
     }
 

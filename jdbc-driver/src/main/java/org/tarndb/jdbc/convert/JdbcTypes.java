@@ -39,7 +39,7 @@ public final class JdbcTypes {
             case TIMESTAMP -> Types.TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> Types.TIMESTAMP_WITH_TIMEZONE;
             case REFCURSOR -> Types.REF_CURSOR;
-case UNKNOWN -> Types.NULL;
+            case UNKNOWN -> Types.NULL;
             default -> Types.OTHER;
         };
     }
@@ -92,7 +92,7 @@ case UNKNOWN -> Types.NULL;
             case Types.TIME, Types.TIME_WITH_TIMEZONE -> SqlType.TIME;
             case Types.TIMESTAMP -> SqlType.TIMESTAMP;
             case Types.TIMESTAMP_WITH_TIMEZONE -> SqlType.TIMESTAMP_TZ;
-case Types.NULL, Types.OTHER, Types.JAVA_OBJECT, Types.ARRAY -> SqlType.UNKNOWN;
+            case Types.NULL, Types.OTHER, Types.JAVA_OBJECT, Types.ARRAY -> SqlType.UNKNOWN;
             default ->
                 throw SqlErrors.of(ErrorCode.FEATURE_NOT_SUPPORTED, "JDBC type " + typeCode + " is not supported");
         };

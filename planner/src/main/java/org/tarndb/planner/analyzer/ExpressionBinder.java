@@ -177,7 +177,8 @@ public final class ExpressionBinder {
     /** Replaces each {@code *} in a row of VALUES with the fields that it stands for. */
     public RowConstructor expandStars(RowConstructor row) {
         List<Expression> stars = row.values().stream()
-                .filter(value -> value instanceof WholeRow || (value instanceof FieldSelection all && all.field() == null))
+                .filter(value ->
+                        value instanceof WholeRow || (value instanceof FieldSelection all && all.field() == null))
                 .toList();
         if (stars.isEmpty()) {
             return row;

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import java.util.Arrays;
 import java.util.function.Supplier;
+import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.error.ParseException;
@@ -20,6 +21,18 @@ public final class StatementErrors {
     /** Creates the error for syntax that the parser accepts but the engine does not implement. */
     public static TarnException unsupported(String feature, Node node) {
         return errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, feature + " is not supported");
+    }
+
+    /** Converts an error from the parser, without the tokens that it quotes if the text contains a password. */
+    public static TarnException withoutPassword(ParseException cause, String sql) {
+        TarnException error = from(cause);
+        if (Passwords.redact(sql).equals(sql)) {
+            return error;
+        }
+        return error.code() == ErrorCode.FEATURE_NOT_SUPPORTED
+                ? new TarnException(error.code(), error.primaryMessage())
+                : new TarnException(error.code(), "syntax error in a statement that contains a password")
+                        .withHint("Write the password as a string: CREATE USER name PASSWORD 'text'.");
     }
 
     /** Converts an error from the parser. */

@@ -82,29 +82,35 @@ final class Arithmetic {
                     continue;
                 }
                 values[i] = compute(a[i], b[i]);
-}
-}
+            }
+        }
 
-private long compute(long a, long b) {
-return switch (function) { case ADD -> Math.addExact(a, b); case SUBTRACT -> Math.subtractExact(a, b); case MULTIPLY -> Math.multiplyExact(a, b); case DIVIDE -> divide(a, b); default -> remainder(a, b); };
-}
+        private long compute(long a, long b) {
+            return switch (function) {
+                case ADD -> Math.addExact(a, b);
+                case SUBTRACT -> Math.subtractExact(a, b);
+                case MULTIPLY -> Math.multiplyExact(a, b);
+                case DIVIDE -> divide(a, b);
+                default -> remainder(a, b);
+            };
+        }
 
-@Override
-@Nullable
-Object scalar(EvaluationContext context) {
-Object a = left.scalar(context);
-Object b = right.scalar(context);
-if (a == null || b == null) {
-return null;
-}
-try {
-long result = compute((Long) a, (Long) b);
-Numbers.checkRange(result, source().type());
-return result;
-} catch (ArithmeticException e) {
-throw ArithmeticErrors.overflow(source().toString(), source().type());
-}
-}
+        @Override
+        @Nullable
+        Object scalar(EvaluationContext context) {
+            Object a = left.scalar(context);
+            Object b = right.scalar(context);
+            if (a == null || b == null) {
+                return null;
+            }
+            try {
+                long result = compute((Long) a, (Long) b);
+                Numbers.checkRange(result, source().type());
+                return result;
+            } catch (ArithmeticException e) {
+                throw ArithmeticErrors.overflow(source().toString(), source().type());
+            }
+        }
 
         private static long divide(long a, long b) {
             if (b == 0) {

@@ -1,8 +1,8 @@
 package org.tarndb.planner.expr;
 
-import org.jspecify.annotations.Nullable;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -91,13 +91,13 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
         }
 
         @Override
-@Nullable
-Object scalar(EvaluationContext context) {
-return operand.scalar(context);
-}
+        @Nullable
+        Object scalar(EvaluationContext context) {
+            return operand.scalar(context);
+        }
 
-@Override
-boolean isConstant() {
+        @Override
+        boolean isConstant() {
             return operand.isConstant();
         }
 

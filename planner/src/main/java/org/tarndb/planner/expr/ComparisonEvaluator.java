@@ -1,6 +1,5 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.type.Representation;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
@@ -12,6 +11,7 @@ import org.tarndb.planner.vector.DecimalVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Numbers;
+import org.tarndb.storage.type.Representation;
 
 /** The evaluator for {@code =}, {@code <>}, {@code <}, {@code <=}, {@code >} and {@code >=}. */
 final class ComparisonEvaluator extends CompiledExpr {
@@ -63,17 +63,17 @@ final class ComparisonEvaluator extends CompiledExpr {
     }
 
     @Override
-@Nullable
-Object scalar(EvaluationContext context) {
-if (commonType.representation() != Representation.LONG) {
-return super.scalar(context);
-}
-Object a = left.scalar(context);
-Object b = right.scalar(context);
-return a == null || b == null ? null : accepts(Long.compare((Long) a, (Long) b));
-}
+    @Nullable
+    Object scalar(EvaluationContext context) {
+        if (commonType.representation() != Representation.LONG) {
+            return super.scalar(context);
+        }
+        Object a = left.scalar(context);
+        Object b = right.scalar(context);
+        return a == null || b == null ? null : accepts(Long.compare((Long) a, (Long) b));
+    }
 
-private boolean accepts(int order) {
+    private boolean accepts(int order) {
         return (accepted >> (Integer.signum(order) + 1) & 1) != 0;
     }
 

@@ -77,7 +77,9 @@ public abstract class CompiledExpr {
 
     /** Evaluates an expression that has no column references. */
     public final @Nullable Object value(EvaluationContext context) {
-        return mayComputeLargeValues() ? context.bounded(inner -> evaluate(ONE_ROW, inner)).get(0) : scalar(context);
+        return mayComputeLargeValues()
+                ? context.bounded(inner -> evaluate(ONE_ROW, inner)).get(0)
+                : scalar(context);
     }
 
     /** Computes the {@link #value}. The evaluators that loops in routines use most override this to avoid vectors. */

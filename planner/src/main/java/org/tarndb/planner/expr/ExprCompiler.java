@@ -148,13 +148,13 @@ public final class ExprCompiler {
         }
 
         @Override
-@Nullable
-Object scalar(EvaluationContext context) {
-return value.apply(context);
-}
+        @Nullable
+        Object scalar(EvaluationContext context) {
+            return value.apply(context);
+        }
 
-@Override
-boolean isConstant() {
+        @Override
+        boolean isConstant() {
             return true;
         }
 
@@ -180,14 +180,14 @@ boolean isConstant() {
         }
 
         @Override
-@Nullable
-Object scalar(EvaluationContext context) {
-return node.scalar(context);
-}
+        @Nullable
+        Object scalar(EvaluationContext context) {
+            return node.scalar(context);
+        }
 
-@Override
-public ColumnVector evaluate(Batch input, EvaluationContext context) {
-if (input.size() == 0) {
+        @Override
+        public ColumnVector evaluate(Batch input, EvaluationContext context) {
+            if (input.size() == 0) {
                 return ColumnVector.of(node.representation(), input.positions());
             }
             ColumnVector singleValue = node.evaluate(ONE_ROW, context);

@@ -7,7 +7,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.Reindex;
@@ -25,7 +24,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Removal of passwords, row values and the statements of other users from errors. */
+/** Removal of row values and the statements of other users from errors. */
 public final class ErrorRedaction {
     /** The SQLSTATEs of concurrency and corruption errors, whose details may quote rows or statements. */
     private static final Pattern REVEALING = Pattern.compile("(40|XX)...|55P03");
@@ -34,17 +33,6 @@ public final class ErrorRedaction {
     private static final Pattern DATA_ERROR = Pattern.compile("(22|38)...|54000");
 
     private ErrorRedaction() {}
-
-    /** Replaces a parse error, which may quote any token, if the statement contains a password. */
-    public static TarnException withoutPassword(TarnException error, String sql) {
-        if (Passwords.redact(sql).equals(sql)) {
-            return error;
-        }
-        return error.code() == ErrorCode.FEATURE_NOT_SUPPORTED
-                ? new TarnException(error.code(), error.primaryMessage())
-                : new TarnException(error.code(), "syntax error in a statement that contains a password")
-                        .withHint("Write the password as a string: CREATE USER name PASSWORD 'text'.");
-    }
 
     /**
      * Removes the values of rows that a user may not read, and the statements of other users. The result has no cause,

@@ -108,9 +108,9 @@ final class RoutineCalls {
         atomicDepth += atomic;
         try {
             if (depth > checkedDepth || depth == 1) {
-StackDepth.check(depth);
-checkedDepth = depth;
-}
+                StackDepth.check(depth);
+                checkedDepth = depth;
+            }
             if (!attributes.changesSession()) {
                 return invoke(routine, new Invocation(arguments, caller, rows, trigger));
             }

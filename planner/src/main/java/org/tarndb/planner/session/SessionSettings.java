@@ -28,6 +28,7 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
@@ -97,6 +98,7 @@ final class SessionSettings {
     private long timeoutNanos;
     private long slowStatementNanos = -1;
     private OnlineDdl onlineDdl = OnlineDdl.OFF;
+    private Variables.Conflict variableConflict = Variables.Conflict.ERROR;
     private ReplicationRole replicationRole = ReplicationRole.ORIGIN;
 
     SessionSettings(DefaultSession session, RetainedMemory.Account retained, SessionInfo info) {
@@ -220,9 +222,13 @@ final class SessionSettings {
         defineStored("intervalstyle", "postgres", "postgres");
         defineStored("plpgsql.check_asserts", "on", BOOLEAN);
         defineStored("plpgsql.extra_errors", "none", "none");
-defineStored("plpgsql.extra_warnings", "none", "none");
-defineStored("plpgsql.print_strict_params", "off", BOOLEAN);
-        defineStored("plpgsql.variable_conflict", "error", "error|use_variable|use_column");
+        defineStored("plpgsql.extra_warnings", "none", "none");
+        defineStored("plpgsql.print_strict_params", "off", BOOLEAN);
+        define(
+                "plpgsql.variable_conflict",
+                "error",
+                () -> variableConflict.name().toLowerCase(Locale.ROOT),
+                this::setVariableConflict);
         defineStored("jit", "off", BOOLEAN);
         defineStored("maintenance_work_mem", "64MB", "\\d+ *([kmg]b)?");
         defineStored("max_index_keys", "32", "32");
@@ -334,6 +340,15 @@ defineStored("plpgsql.print_strict_params", "off", BOOLEAN);
     /** Returns whether ordinary triggers and foreign keys are turned off. */
     boolean isReplica() {
         return replicationRole == ReplicationRole.REPLICA;
+    }
+
+    /** Requires an administrator, because the setting changes the meaning of other users' routines. */
+    private void setVariableConflict(String text) {
+        Variables.Conflict conflict = parse("plpgsql.variable_conflict", text, Variables.Conflict.values());
+        if (conflict != variableConflict && conflict != Variables.Conflict.ERROR) {
+            session.identity().authorizer().requireAdministrator("set parameter \"plpgsql.variable_conflict\"");
+        }
+        variableConflict = conflict;
     }
 
     private void setReplicationRole(String text) {

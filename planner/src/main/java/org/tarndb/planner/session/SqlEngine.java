@@ -27,7 +27,6 @@ import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
-import org.tarndb.planner.security.ErrorRedaction;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
@@ -211,7 +210,7 @@ public final class SqlEngine implements AutoCloseable {
             return cache.add(
                     new ParsedStatement(sql, searchPath, parser.parse(tokens, cancellation::throwIfCancelled)));
         } catch (ParseException e) {
-            throw ErrorRedaction.withoutPassword(StatementErrors.from(e), sql);
+            throw StatementErrors.withoutPassword(e, sql);
         }
     }
 

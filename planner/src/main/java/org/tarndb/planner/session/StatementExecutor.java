@@ -792,11 +792,11 @@ final class StatementExecutor {
                 Cancellation cancellation) {
             cancellation.throwIfCancelled();
             if (session.routines().depth() > calls + 1) {
-StackDepth.check(session.routines().depth()); // Simple expressions call routines without statements.
-}
-calls++;
-try {
-DefaultPreparedSql prepared = statement.get();
+                StackDepth.check(session.routines().depth()); // Simple expressions call routines without statements.
+            }
+            calls++;
+            try {
+                DefaultPreparedSql prepared = statement.get();
                 nestedMaxRows = limit;
                 return StatementExecutor.this.execute(prepared, values, 0, cancellation, caller, mode);
             } catch (StackOverflowError e) {

@@ -82,9 +82,9 @@ public final class DmlPlanner {
         Identifier alias = node.alias();
         this.planner = planner;
         if (planner.context().transitionTable(name) != null) {
-throw StatementErrors.unsupported("modifying a transition table", name);
-}
-this.relation = WriteTarget.of(name, eventsOf(node), planner);
+            throw StatementErrors.unsupported("modifying a transition table", name);
+        }
+        this.relation = WriteTarget.of(name, eventsOf(node), planner);
         this.table = relation.table();
         this.target = new TargetTable(relation, planner.context());
         this.returningItems = node.returning();

@@ -136,7 +136,9 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
     @Override
     public AnalyzedQuery visitValues(Values node) {
         List<List<Expr>> rows = new ArrayList<>();
-        List<RowConstructor> expanded = node.rows().stream().map(environment.binder(new RowScope(), "VALUES")::expandStars).toList();
+        List<RowConstructor> expanded = node.rows().stream()
+                .map(environment.binder(new RowScope(), "VALUES")::expandStars)
+                .toList();
         for (RowConstructor row : expanded) {
             rows.add(bindRow(row));
             if (row.values().size() != rows.get(0).size()) {

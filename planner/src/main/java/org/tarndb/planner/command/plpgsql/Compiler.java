@@ -170,9 +170,7 @@ final class Compiler {
             SqlType row = scope.unit().slots().get(found.variable.slot());
             int field = found.field == null ? -1 : Converter.fieldIndex(row, found.field);
             if (found.field == null || field >= 0) {
-                return field >= 0
-                        ? ColumnDef.of(row.fields().get(field))
-                        : type == null ? null : type.declaration();
+                return field >= 0 ? ColumnDef.of(row.fields().get(field)) : type == null ? null : type.declaration();
             }
         }
         QualifiedName table = name.qualifier();

@@ -11,7 +11,6 @@ import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -79,7 +78,7 @@ final class Converter {
     }
 
     private void chooseMethod(SqlType from) {
-        
+
         isIdentity = type.kind() == TypeKind.ROW
                 ? from.equals(type)
                 : Casts.isIdentity(from, type) && type.kind() != TypeKind.CHAR;

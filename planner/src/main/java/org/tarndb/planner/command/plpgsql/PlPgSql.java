@@ -20,7 +20,6 @@ import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.Variables;
-import org.tarndb.planner.security.ErrorRedaction;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -61,7 +60,7 @@ public final class PlPgSql implements RoutineLanguage {
         try {
             return new SqlParser().parseProgram(code, cancellation::throwIfCancelled);
         } catch (ParseException e) {
-            throw duringCompilation(ErrorRedaction.withoutPassword(StatementErrors.from(e), code), name);
+            throw duringCompilation(StatementErrors.withoutPassword(e, code), name);
         }
     }
 

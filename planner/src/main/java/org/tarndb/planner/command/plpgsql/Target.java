@@ -1,36 +1,35 @@
 package org.tarndb.planner.command.plpgsql;
 
-import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.storage.error.Cancellation;
-import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.planner.analyzer.ColumnPart;
-import org.tarndb.planner.expr.CompiledExpr;
-import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.planner.analyzer.ExpressionBinder;
-import org.tarndb.parser.ast.expression.FieldSelection;
-import java.util.Objects;
-import org.tarndb.planner.expr.ParameterRef;
-import org.tarndb.planner.analyzer.ParameterTypes;
-import org.tarndb.planner.api.Parameters;
-import org.tarndb.parser.ast.Position;
-import org.tarndb.planner.analyzer.RowScope;
-import org.tarndb.parser.ast.plpgsql.Sql;
-import org.tarndb.parser.ast.expression.Subscript;
-import org.tarndb.parser.ast.expression.Slice;
-import org.tarndb.parser.ast.expression.Parameter;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.expression.Slice;
+import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.plpgsql.PlStatement;
+import org.tarndb.parser.ast.plpgsql.Sql;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ColumnPart;
+import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -72,7 +71,9 @@ abstract class Target {
         Fragment.Reference found = scope.require(name);
         requireAssignable(found.variable, name);
         List<PlStatement.Selector> path = new ArrayList<>();
-        name.parts().stream().skip(found.name.size()).forEach(field -> path.add(new PlStatement.Selector(field, null, null, false)));
+        name.parts().stream()
+                .skip(found.name.size())
+                .forEach(field -> path.add(new PlStatement.Selector(field, null, null, false)));
         path.addAll(selectors);
         if (path.isEmpty()) {
             return of(found.variable);
@@ -137,7 +138,8 @@ abstract class Target {
     private static SqlType requireAssigned(Variable variable, Frame frame) {
         SqlType type = frame.types[variable.slot()];
         if (type.kind() == TypeKind.UNKNOWN) {
-            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "record \"" + variable.name() + "\" is not assigned yet");
+            throw new TarnException(
+                    ErrorCode.OBJECT_NOT_IN_STATE, "record \"" + variable.name() + "\" is not assigned yet");
         }
         return type;
     }
@@ -164,14 +166,18 @@ abstract class Target {
                 int found = Converter.fieldIndex(type, name);
                 if (found < 0) {
                     throw new TarnException(
-                            ErrorCode.UNDEFINED_COLUMN, "record \"" + variable.name() + "\" has no field \"" + name + "\"");
+                            ErrorCode.UNDEFINED_COLUMN,
+                            "record \"" + variable.name() + "\" has no field \"" + name + "\"");
                 }
                 converter = new Converter(ColumnDef.of(type.fields().get(found)), names);
                 index = found;
                 rowType = type;
             }
             Object old = frame.values[variable.slot()];
-            @Nullable Object[] fields = old == null ? new @Nullable Object[type.fields().size()] : SqlType.elements(old).toArray();
+            @Nullable
+            Object[] fields = old == null
+                    ? new @Nullable Object[type.fields().size()]
+                    : SqlType.elements(old).toArray();
             fields[index] = converter.convert(value, from, frame);
             variable.assign(frame, Arrays.asList(fields), type);
         }
@@ -215,7 +221,8 @@ abstract class Target {
         void assign(Frame frame, @Nullable Object value, SqlType from) {
             SqlType type = requireAssigned(variable, frame);
             if (type.lowerBound() == 0) {
-                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "assignment to a part of TG_ARGV is not supported");
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED, "assignment to a part of TG_ARGV is not supported");
             }
             Parameters arguments = new Parameters(subscripts.size() + 2);
             arguments.set(0, type, frame.values[variable.slot()]);
@@ -234,15 +241,22 @@ abstract class Target {
 
         private Binding bind(List<SqlType> types) {
             NameResolver names = scope.unit().names();
-            BindContext context = new BindContext(names, new ParameterTypes(new ArrayList<>(types)), Cancellation.never());
+            BindContext context =
+                    new BindContext(names, new ParameterTypes(new ArrayList<>(types)), Cancellation.never());
             Converter declared = variable.type();
             ColumnPart part = new ColumnPart(
-                    declared == null ? new ColumnDef(variable.name(), types.get(0), true, null) : declared.declaration().withName(variable.name()),
+                    declared == null
+                            ? new ColumnDef(variable.name(), types.get(0), true, null)
+                            : declared.declaration().withName(variable.name()),
                     steps,
                     new ExpressionBinder(context, new RowScope(), "assignment"),
                     context);
-            Expr result = part.assign(new ParameterRef(0, types.get(0)), new ParameterRef(1, part.target().type()), expr -> expr);
-            return new Binding(types, new Converter(part.target().withDomain(null), names), ExprCompiler.compile(result));
+            Expr result = part.assign(
+                    new ParameterRef(0, types.get(0)),
+                    new ParameterRef(1, part.target().type()),
+                    expr -> expr);
+            return new Binding(
+                    types, new Converter(part.target().withDomain(null), names), ExprCompiler.compile(result));
         }
     }
 }

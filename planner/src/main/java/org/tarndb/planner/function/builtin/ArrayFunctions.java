@@ -1,7 +1,7 @@
 package org.tarndb.planner.function.builtin;
 
-import java.util.Arrays;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package org.tarndb.benchmarks.compare;
 
-import java.util.EnumSet;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -23,13 +23,14 @@ public final class CompareCommand extends BaseCommand {
             split = ",",
             paramLabel = "NAME",
             description = "Any of ${COMPLETION-CANDIDATES} (default: all but ROUTINES).")
-List<Suite> suites = List.copyOf(EnumSet.complementOf(EnumSet.of(Suite.ROUTINES)));
+    List<Suite> suites = List.copyOf(EnumSet.complementOf(EnumSet.of(Suite.ROUTINES)));
 
     @Option(
             names = "--engine",
             split = ",",
             paramLabel = "NAME",
-            description = "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all), and POSTGRESQL for TPCC and ROUTINES.")
+            description =
+                    "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all), and POSTGRESQL for TPCC and ROUTINES.")
     List<Engine> engines = List.of(Engine.TARN, Engine.H2, Engine.HSQLDB, Engine.SQLITE, Engine.DUCKDB);
 
     @Option(

@@ -30,7 +30,7 @@ enum Suite {
     /** PL/pgSQL loops, calls and triggers on unsynced files. */
     ROUTINES;
 
-Engine.Storage storage() {
+    Engine.Storage storage() {
         return switch (this) {
             case MEMORY, PLANNING -> Engine.Storage.MEMORY;
             case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES -> Engine.Storage.FILE;
@@ -49,7 +49,7 @@ Engine.Storage storage() {
             case TPCC -> engine == Engine.H2 || TPCC_SYNC.includes(engine);
             case TPCC_SYNC -> engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL;
             case ROUTINES -> engine.isTarn() || engine == Engine.POSTGRESQL;
-case UNCACHED, PATTERNS -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
+            case UNCACHED, PATTERNS -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             default -> engine != Engine.POSTGRESQL;
         };
     }
@@ -65,7 +65,7 @@ case UNCACHED, PATTERNS -> engine.isTarn() || engine == Engine.H2 || engine == E
                 case PLANNING -> workloads.newStatements();
                 case STARTUP -> workloads.startup();
                 case ROUTINES -> workloads.routines();
-case PATTERNS -> Patterns.run(trial);
+                case PATTERNS -> Patterns.run(trial);
                 case TPCH -> new Tpch(trial, connection).run();
                 case TPCC -> new Tpcc(trial).run(connection, "file");
                 case TPCC_SYNC -> new Tpcc(trial).run(connection, "fsync");
