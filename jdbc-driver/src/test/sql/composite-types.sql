@@ -393,3 +393,15 @@ SELECT ROW('a', 'b')::names = '(a,b)'::names, ROW('a', NULL)::names > ROW('a', '
 --> true|true
 SELECT ROW('Ann', 'Lee')::names = m FROM member m;
 --> ERROR 42804
+
+-- NOT NULL does not apply to the fields.
+CREATE DOMAIN required AS names NOT NULL;
+CREATE TABLE strict (a required, b names);
+ALTER TABLE strict ADD CONSTRAINT has_b NOT NULL b NOT VALID;
+INSERT INTO strict VALUES ('(,)', '(x,)');
+--> COUNT 1
+INSERT INTO strict VALUES (NULL, '(x,)');
+--> ERROR 23502
+INSERT INTO strict VALUES ('(,)', NULL);
+--> ERROR 23502
+ALTER TABLE strict VALIDATE CONSTRAINT has_b;

@@ -59,3 +59,11 @@ ALTER TABLE t RENAME s TO renamed;
 CREATE FUNCTION anything() RETURNS record LANGUAGE sql AS 'SELECT 1, 2';
 SELECT anything();
 --> ERROR 0A000
+
+-- The copy of a function in an index keeps the labels of an enum.
+CREATE TYPE answer AS ENUM ('yes');
+CREATE FUNCTION agrees(a answer) RETURNS boolean IMMUTABLE RETURN a = 'yes';
+CREATE TABLE poll (a answer);
+CREATE INDEX ON poll (agrees(a));
+ALTER TYPE answer RENAME VALUE 'yes' TO 'no';
+--> ERROR 0A000

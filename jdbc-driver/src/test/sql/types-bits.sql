@@ -46,3 +46,19 @@ SELECT data_type, character_maximum_length FROM information_schema.columns WHERE
 SELECT format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = 't'::regclass AND attnum > 0;
 --> bit varying(4)
 --> bit(9)
+
+-- A bit mask of enum labels in a partial index
+CREATE TYPE state AS ENUM ('new', 'done');
+CREATE FUNCTION in_mask(mask bit(2), s state) RETURNS boolean LANGUAGE sql IMMUTABLE
+    AS $$ SELECT CASE s WHEN 'new' THEN get_bit(mask, 1) WHEN 'done' THEN get_bit(mask, 0) ELSE 0 END = 1; $$;
+CREATE TABLE job (k int, mask bit(2), s state);
+CREATE UNIQUE INDEX ON job (k) WHERE in_mask(mask, s);
+INSERT INTO job VALUES (1, '01', 'new'), (1, '01', 'done');
+--> COUNT 2
+ALTER TYPE state ADD VALUE 'first' BEFORE 'new';
+ALTER TYPE state RENAME TO phase;
+-- @reopen
+INSERT INTO job VALUES (1, '11', 'first'), (1, '11', 'done') ON CONFLICT (k) WHERE in_mask(mask, s) DO NOTHING;
+--> COUNT 1
+SELECT s::text FROM job WHERE k = 1 AND in_mask(mask, s);
+--> new

@@ -7,7 +7,9 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.Assignment;
 import org.tarndb.parser.ast.statement.ColumnTarget;
@@ -119,6 +121,11 @@ final class DmlBuilder {
             return new Assignment(columns, query, builders.source.position(context));
         }
         List<Expression> values = assignables(source.assignable());
+        if (values.stream()
+                .anyMatch(value -> value instanceof WholeRow
+                        || (value instanceof FieldSelection selection && selection.field() == null))) {
+            throw builders.source.unsupported(source, "expanding a row in SET without a subquery");
+        }
         if (values.size() != columns.size()) {
             throw builders.source.error(source, "number of columns does not match number of values", null);
         }

@@ -94,7 +94,8 @@ public final class DomainBinder {
     /** Binds the condition of a constraint. The value is column 0. */
     public static Expr condition(DomainDef domain, CheckDef check, BindContext context) {
         Expression node = new SqlParser()
-                .parseExpression(check.condition().equals(DomainDef.NOT_NULL) ? "value IS NOT NULL" : check.sql());
+                .parseExpression(
+                        check.condition().equals(DomainDef.NOT_NULL) ? "value IS DISTINCT FROM NULL" : check.sql());
         return context.inStoredSql(
                 check.condition(), () -> binder(domain, context).bindCondition(node));
     }

@@ -71,7 +71,7 @@ public final class RowExpressionBinder {
         } catch (TarnException e) {
             throw e.code() == ErrorCode.UNDEFINED_OBJECT
                     ? StatementErrors.unsupported(
-                            "naming a domain, or an enum type that no column in the expression has, in a table's "
+                            "naming a domain, or a type that no column in the expression has, in a table's "
                                     + description,
                             node)
                     : e;

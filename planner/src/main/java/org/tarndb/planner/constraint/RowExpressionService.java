@@ -88,8 +88,11 @@ public final class RowExpressionService implements RowExpressionCompiler {
                 ordinals.add(ordinal);
             }
         }
+        List<SqlType> used = new ArrayList<>(types);
+        routines.forEach(routine -> routine.parameters()
+                .forEach(parameter -> used.add(parameter.value().type())));
         CompiledRowExpression compiled =
-                compileCached(table, new Key(sql, names, types, TypeDef.usedBy(types), routines));
+                compileCached(table, new Key(sql, names, types, TypeDef.usedBy(used), routines));
         return compiled.withColumns(
                 compiled.columns().stream().map(ordinals::get).toList());
     }

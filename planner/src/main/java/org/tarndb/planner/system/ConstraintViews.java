@@ -178,7 +178,11 @@ final class ConstraintViews {
                 .name("constraint", c -> new ObjectName(c.table.name().schema(), c.check.name()))
                 .text(
                         "check_clause",
-                        c -> c.check.condition().equals(DomainDef.NOT_NULL) ? "VALUE IS NOT NULL" : c.check.sql())
+                        c -> c.check.condition().equals(DomainDef.NOT_NULL)
+                                ? "VALUE IS NOT NULL"
+                                : c.check.notNull()
+                                        ? c.check.sql().replaceFirst("DISTINCT FROM NULL$", "NOT NULL")
+                                        : c.check.sql())
                 .key(Key.NAME, "constraint_name");
     }
 }

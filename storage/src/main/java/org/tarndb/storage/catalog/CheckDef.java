@@ -41,7 +41,7 @@ public record CheckDef(
         return new CheckDef(id, name, condition, newValidated, notNull);
     }
 
-    /** Returns this constraint, whose condition is {@code column IS NOT NULL}, as a NOT NULL constraint. */
+    /** Returns this constraint, whose condition is {@code column IS DISTINCT FROM NULL}, as a NOT NULL constraint. */
     public CheckDef asNotNull() {
         return new CheckDef(id, name, condition, validated, true);
     }

@@ -95,7 +95,8 @@ final class ConstraintSpecs {
                 .get(NameResolver.requireColumn(table, node.column()))
                 .name();
         Identifier name = Identifiers.of(name(node.name(), List.of(column), "not_null"));
-        Expression condition = new SqlParser().parseExpression(Identifiers.quote(column) + " IS NOT NULL");
+        // IS NOT NULL would test the fields of a composite value.
+        Expression condition = new SqlParser().parseExpression(Identifiers.quote(column) + " IS DISTINCT FROM NULL");
         return check(new TableConstraint.Check(name, condition, node.position()), ddl)
                 .asNotNull();
     }

@@ -34,6 +34,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * Converter from CREATE INDEX to the index's key, included columns and predicate.
@@ -130,10 +131,16 @@ final class IndexShapeBuilder {
         return sql.text();
     }
 
-    /** Adds a function to the index. Its copy cannot follow changes to a type, so it must not use any. */
+    /**
+     * Adds a function to the index. Its copy cannot follow changes to a type. Only an enum argument is safe, because
+     * its labels keep their keys.
+     */
     private void add(RoutineDef routine, String sql, Node node) {
         if (routine.parametersAndResult()
-                .anyMatch(parameter -> !parameter.value().typeAddresses().isEmpty())) {
+                .anyMatch(parameter -> !parameter.value().typeAddresses().isEmpty()
+                        && (parameter.mode().isOutput()
+                                || parameter.value().domain() != null
+                                || parameter.value().type().kind() != TypeKind.ENUM))) {
             throw StatementErrors.unsupported("a function of user-defined types in an index", node);
         }
         if (routine.name().isTemporary() && !table.name().isTemporary()) {

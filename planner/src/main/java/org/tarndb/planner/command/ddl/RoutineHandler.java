@@ -100,7 +100,7 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
         ddl.schema().replaceObject(routine);
     }
 
-    private static void requireNoIndex(DdlContext ddl, RoutineDef routine, String action) {
+    static void requireNoIndex(DdlContext ddl, RoutineDef routine, String action) {
         for (Dependency edge : ddl.catalog().dependentsOf(ObjectAddress.of(routine))) {
             if (edge.dependent().kind() == ObjectKind.INDEX) {
                 throw new TarnException(

@@ -19,6 +19,7 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -70,6 +71,11 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
         TypeDef type = lock(ddl, node.name());
         TypeDef renamed = new TypeDef(type.definition().withRenamedLabel(node.label(), node.newLabel()));
         List<SchemaObject> users = ddl.renames().lockUsersOf(type);
+        for (SchemaObject user : users) {
+            if (user instanceof RoutineDef routine) {
+                RoutineHandler.requireNoIndex(ddl, routine, "rename a label in");
+            }
+        }
         List<QueryPlanner> before = users.stream()
                 .map(user -> planners.apply(ddl.scope().view(), ddl.session().context()))
                 .toList();
