@@ -70,6 +70,10 @@ CREATE TABLE bad (LIKE t_n_seq);
 --> ERROR 42809
 CREATE TABLE bad (LIKE t INCLUDING everything);
 --> ERROR 42601
+CREATE TYPE pair AS (a int, b text);
+CREATE TABLE of_type (LIKE pair);
+INSERT INTO of_type VALUES (1) RETURNING *;
+--> 1|NULL
 CREATE VIEW v AS SELECT d, 'x' AS label FROM t;
 CREATE TEMP TABLE of_view (LIKE v INCLUDING ALL);
 INSERT INTO of_view VALUES (0, 'y');

@@ -158,6 +158,18 @@ RESET ROLE;
 CREATE OR REPLACE FUNCTION who() RETURNS text LANGUAGE sql AS $$ SELECT set_config('role', 'none', false) $$;
 REFRESH MATERIALIZED VIEW whose;
 --> ERROR 42501
+CREATE OR REPLACE FUNCTION who() RETURNS text LANGUAGE plpgsql AS $$ BEGIN CREATE TEMP TABLE d (a int); RETURN ''; END $$;
+REFRESH MATERIALIZED VIEW whose;
+--> ERROR 42501
+CREATE OR REPLACE FUNCTION who() RETURNS text LANGUAGE plpgsql AS $$ BEGIN EXECUTE 'PREPARE p AS SELECT 1'; RETURN ''; END $$;
+REFRESH MATERIALIZED VIEW whose;
+--> ERROR 42501
+CREATE OR REPLACE FUNCTION who() RETURNS text LANGUAGE plpgsql AS $$ BEGIN SET search_path = other; SET lock_timeout = '3h'; RETURN ''; END $$;
+REFRESH MATERIALIZED VIEW whose;
+SELECT current_schema, current_setting('lock_timeout') = '3h';
+--> public|false
+REFRESH MATERIALIZED VIEW d;
+--> ERROR 0A000
 DROP FUNCTION who;
 --> ERROR 2BP01
 DROP OWNED BY matview_owner, matview_keeper;

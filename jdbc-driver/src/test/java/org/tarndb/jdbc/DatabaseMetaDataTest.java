@@ -107,7 +107,14 @@ class DatabaseMetaDataTest {
         assertEquals(List.of("information_schema", "public", "s"), column(metadata.getSchemas(), 1));
         assertEquals(List.of(connection.getCatalog()), column(metadata.getCatalogs(), 1));
         assertEquals(
-                List.of("SEQUENCE", "TABLE", "TEMPORARY SEQUENCE", "TEMPORARY TABLE", "TEMPORARY VIEW", "VIEW"),
+                List.of(
+                        "MATERIALIZED VIEW",
+                        "SEQUENCE",
+                        "TABLE",
+                        "TEMPORARY SEQUENCE",
+                        "TEMPORARY TABLE",
+                        "TEMPORARY VIEW",
+                        "VIEW"),
                 column(metadata.getTableTypes(), 1));
     }
 

@@ -41,7 +41,7 @@ public record PgRelation(
         return new PgRelation(TypeOids.ofObject(object.id()), object.name(), List.of(), object, null);
     }
 
-    public static PgRelation of(TableDef table, IndexDef index) {
+    static PgRelation of(TableDef table, IndexDef index) {
         ObjectName name = new ObjectName(table.name().schema(), index.name());
         return new PgRelation(indexOid(table.id(), index.id()), name, List.of(), table, index);
     }

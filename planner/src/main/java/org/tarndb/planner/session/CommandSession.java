@@ -234,17 +234,18 @@ final class CommandSession implements SessionControl {
             long userId, Map<String, String> settings, Cancellation cancellation, Consumer<StatementContext> part) {
         UserDef user = Objects.requireNonNull(
                 session.transaction().latestCatalog().access().user(userId));
-        session.routines().runAs(user, settings, () -> {
-            StatementContext own = session.executor().newContext(context.parameters(), cancellation);
-            own.enter(context, false);
-            own.setView(context.view());
-            try {
-                part.accept(own);
-                return true;
-            } finally {
-                own.close();
-            }
-        });
+        session.identity()
+                .runRestricted(() -> session.routines().runAs(user, settings, () -> {
+                    StatementContext own = session.executor().newContext(context.parameters(), cancellation);
+                    own.enter(context, false);
+                    own.setView(context.view());
+                    try {
+                        part.accept(own);
+                        return true;
+                    } finally {
+                        own.close();
+                    }
+                }));
     }
 
     @Override
@@ -254,6 +255,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public String temporarySchema() {
+        session.identity().requireUnrestricted("create a temporary object");
         return session.settings().temporarySchema();
     }
 

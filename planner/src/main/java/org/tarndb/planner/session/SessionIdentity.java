@@ -23,6 +23,7 @@ final class SessionIdentity {
 
     private final DefaultSession session;
     private boolean loggedIn;
+    private boolean restricted;
     private UserDef authenticated = UserDef.BUILT_IN;
     private UserDef sessionUser = UserDef.BUILT_IN;
     private @Nullable UserDef role;
@@ -89,6 +90,27 @@ final class SessionIdentity {
         } finally {
             definer = outer;
             session.settings().setCurrentUser(current().name());
+        }
+    }
+
+    /** Runs another user's code, which must leave nothing in the session that the session's user could later use. */
+    void runRestricted(Runnable action) {
+        boolean outer = restricted;
+        SessionSettings.Snapshot settings = session.settings().snapshot();
+        restricted = true;
+        try {
+            action.run();
+        } finally {
+            restricted = outer;
+            session.settings().rollbackTo(settings);
+        }
+    }
+
+    /** Throws INSUFFICIENT_PRIVILEGE inside {@link #runRestricted}. */
+    void requireUnrestricted(String action) {
+        if (restricted) {
+            throw new TarnException(
+                    ErrorCode.INSUFFICIENT_PRIVILEGE, "cannot " + action + " within security-restricted operation");
         }
     }
 

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.SetTransaction;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
@@ -504,7 +506,23 @@ final class StatementExecutor {
         });
     }
 
+    /** Returns whether a command changes the session in a way that affects statements of other users. */
+    private static boolean outlastsStatement(Statement command) {
+        return command instanceof SessionStatement.Declare cursor
+                ? cursor.hold()
+                : command instanceof SessionStatement.Prepare
+                        || command instanceof SessionStatement.Deallocate
+                        || command instanceof SessionStatement.Discard
+                        || command instanceof SessionStatement.Listen
+                        || command instanceof SessionStatement.Unlisten;
+    }
+
     private Result command(DefaultPreparedSql prepared, StatementContext context) {
+        if (outlastsStatement(prepared.parsed().statement())) {
+            session.identity()
+                    .requireUnrestricted(
+                            "execute " + StatementTable.name(prepared.parsed().statement()));
+        }
         if (context != outermost && !(prepared.planned().plan() instanceof CallPlan)) {
             transaction.onSideEffect(); // A restart of the caller would not undo a change to the session.
         }

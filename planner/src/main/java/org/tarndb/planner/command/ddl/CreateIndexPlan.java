@@ -127,7 +127,7 @@ public final class CreateIndexPlan extends DdlCommand {
                 node.include().stream().map(Identifier::text)));
     }
 
-    private static String label(Expression key) {
+    static String label(Expression key) {
         if (key instanceof Cast cast) {
             String operand = label(cast.operand());
             return operand.equals("expr") ? cast.type().name().last().text() : operand;

@@ -22,7 +22,9 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -106,6 +108,10 @@ public final class MaterializedViews {
     }
 
     private void refresh(DdlContext ddl, Refresh node) {
+        SchemaObject found = ddl.names().find(node.name());
+        if (found != null && found.kind().hasRows() && found.kind() != ObjectKind.MATERIALIZED_VIEW) {
+            throw StatementErrors.unsupported("refreshing " + found.describe(), node.name());
+        }
         TableDef view = ddl.schema().lockToRefresh((TableDef)
                 ObjectHandler.of(ObjectType.MATERIALIZED_VIEW).resolve(ddl.names(), node.name()));
         if (node.concurrently()) {

@@ -7,11 +7,11 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.TableElement.LikeClause;
 import org.tarndb.parser.ast.statement.TableElement.LikeClause.Property;
-import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -131,13 +131,17 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
                                         copy.columnNumber(table.ordinalOfNumber(used.part()) + offset))
                                 : used)
                         .toList());
+        Stream<String> labels = Stream.concat(
+                shape.columns().stream()
+                        .map(part -> part.expression() == null
+                                ? copy.columns().get(part.ordinal()).name()
+                                : CreateIndexPlan.label(new SqlParser().parseExpression(part.expression()))),
+                shape.included().stream()
+                        .map(ordinal -> copy.columns().get(ordinal).name()));
         ConstraintNames names = new ConstraintNames(copy.name(), ddl.catalog());
         String name = shape.primary()
                 ? names.generate(List.of(), "pkey")
-                : names.generate(
-                        ConstraintNames.distinct(
-                                PgRelation.of(table, index).columns().stream().map(ColumnDef::name)),
-                        index.constraint() ? "key" : "idx");
+                : names.generate(ConstraintNames.distinct(labels), index.constraint() ? "key" : "idx");
         if (shape.primary()) {
             ConstraintEditor.requireNoPrimaryKey(ddl.current(copy));
         }

@@ -94,7 +94,7 @@ public interface SessionControl {
     /** Returns the statement's plan for the version that a scope reads, after locking the plan's tables and views. */
     StatementPlan lockedPlan(StatementScope scope);
 
-    /** Runs part of the command like a SECURITY DEFINER function with some settings, in a context of its own. */
+    /** Runs part of the command as another user with some settings, and keeps it from changing the session. */
     void runAs(long userId, Map<String, String> settings, Cancellation cancellation, Consumer<StatementContext> part);
 
     SearchPath searchPath();
