@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -18,12 +17,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * An HTTP/1.1 proxy that injects faults: it can drop responses, return errors or stop responding. It handles one
  * request per connection.
  */
 final class FaultInjectingProxy implements AutoCloseable {
+    private static final Pattern CONTENT_LENGTH = Pattern.compile("(?im)^content-length: *(\\d+)");
+
     private final ServerSocket listener;
     private final int serverPort;
     private final List<String> requestLines = new CopyOnWriteArrayList<>();
@@ -170,30 +173,42 @@ final class FaultInjectingProxy implements AutoCloseable {
         try (Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
             server.getOutputStream().write(request);
             server.getOutputStream().flush();
+            InputStream in = server.getInputStream();
+            String head = readHead(in);
             ByteArrayOutputStream response = new ByteArrayOutputStream();
-            try {
-                server.getInputStream().transferTo(response);
-            } catch (SocketException e) {
-                // A server that responds without reading the body resets the connection. The client gets what arrived.
+            response.write(head.getBytes(StandardCharsets.ISO_8859_1));
+            // SeaweedFS sometimes keeps the connection open after a response, despite "Connection: close".
+            if (!new String(request, StandardCharsets.ISO_8859_1).startsWith("HEAD ")
+                    && !head.startsWith("HTTP/1.1 204")) {
+                Matcher length = CONTENT_LENGTH.matcher(head);
+                response.write(length.find() ? in.readNBytes(Integer.parseInt(length.group(1))) : in.readAllBytes());
             }
             return response.toByteArray();
         }
     }
 
-    /** Reads one request, removing its Expect header and adding {@code Connection: close}. */
-    private static byte[] read(InputStream in, OutputStream out) throws IOException {
+    /** Reads the first line and the headers of a message. Returns an empty string if the stream ends first. */
+    private static String readHead(InputStream in) throws IOException {
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         while (!head.toString(StandardCharsets.ISO_8859_1).endsWith("\r\n\r\n")) {
             int next = in.read();
             if (next < 0) {
-                return new byte[0];
+                return "";
             }
             head.write(next);
         }
+        return head.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    /** Reads one request, removing its Expect header and adding {@code Connection: close}. */
+    private static byte[] read(InputStream in, OutputStream out) throws IOException {
+        String head = readHead(in);
+        if (head.isEmpty()) {
+            return new byte[0];
+        }
         StringBuilder headers = new StringBuilder();
         int length = 0;
-        for (String line :
-                head.toString(StandardCharsets.ISO_8859_1).strip().lines().toList()) {
+        for (String line : head.strip().lines().toList()) {
             String lower = line.toLowerCase(Locale.ROOT);
             if (lower.startsWith("content-length:")) {
                 length = Integer.parseInt(line.substring(line.indexOf(':') + 1).trim());
