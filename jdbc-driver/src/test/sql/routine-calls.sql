@@ -88,6 +88,12 @@ SELECT pair(1, 2.5), pair('a', 'b');
 CREATE FUNCTION same(x anyelement DEFAULT 0) RETURNS anyelement LANGUAGE sql AS 'SELECT x';
 SELECT same(), same(DATE '2020-01-01'), (same(item)).name FROM item WHERE id = 1;
 --> 0|2020-01-01|a
+SELECT concat(VARIADIC ARRAY[1, NULL, 2]), concat(VARIADIC '{}'::int[]), concat_ws('-', VARIADIC NULL::int[]),
+    format('%s-%L', VARIADIC ARRAY['a', 'b']), format('x', VARIADIC NULL::text[]), num_nulls(VARIADIC ARRAY[1, NULL]),
+    jsonb_build_object(VARIADIC ARRAY['a', 'b']), jsonb_extract_path('{"a": {"b": 1}}', VARIADIC ARRAY['a', 'b']);
+--> 12|''|NULL|a-'b'|x|1|{"a": "b"}|1
+SELECT concat(VARIADIC 1);
+--> ERROR 42804
 
 -- Results
 CREATE FUNCTION split(n int, OUT half int, INOUT label text, OUT int) LANGUAGE sql AS $$ SELECT n / 2, label || '!', n % 2 $$;
@@ -148,6 +154,9 @@ CREATE DOMAIN code AS varchar(2);
 CREATE FUNCTION echo(c code) RETURNS text RETURN c;
 SELECT echo('abc'::text);
 --> ERROR 22001
+CREATE FUNCTION shout(t text) RETURNS text LANGUAGE sql AS 'SELECT upper(t) FROM item LIMIT 1';
+SELECT shout('aé' COLLATE "C");
+--> Aé
 
 -- STRICT holds even if the body ignores an argument, and an argument is evaluated once.
 CREATE SEQUENCE counter;
@@ -243,3 +252,50 @@ CALL restock();
 --> ERROR 23505
 SELECT count(*) FROM item;
 --> 5
+
+-- Transaction control
+DROP TABLE log;
+CREATE TABLE log (n int);
+CREATE PROCEDURE batches(INOUT done int) LANGUAGE plpgsql AS $$
+    BEGIN FOR i IN 1..4 LOOP INSERT INTO log VALUES (i); IF i % 2 = 0 THEN COMMIT; done := done + 1; ELSE ROLLBACK; END IF; END LOOP; END $$;
+CALL batches(0);
+--> 2
+TABLE log;
+--> 2
+--> 4
+CREATE PROCEDURE fails() LANGUAGE plpgsql AS $$
+    DECLARE n int := 0; BEGIN CALL batches(n); INSERT INTO log VALUES (9); RAISE 'stop'; END $$;
+CALL fails();
+--> ERROR P0001
+TABLE log;
+--> 2
+--> 2
+--> 4
+--> 4
+BEGIN;
+CALL batches(0);
+--> ERROR 2D000
+ROLLBACK;
+CREATE FUNCTION wraps() RETURNS int LANGUAGE plpgsql AS $$
+    DECLARE n int; BEGIN CALL batches(n); RETURN n; END $$;
+SELECT wraps();
+--> ERROR 2D000
+CREATE PROCEDURE guarded() LANGUAGE plpgsql AS $$
+    BEGIN COMMIT; EXCEPTION WHEN division_by_zero THEN END $$;
+CALL guarded();
+--> ERROR 2D000
+CREATE PROCEDURE ends() LANGUAGE plpgsql SET work_mem = '1MB' AS $$ BEGIN COMMIT; END $$;
+CALL ends();
+--> ERROR 2D000
+ALTER PROCEDURE ends RESET ALL SECURITY DEFINER;
+CALL ends();
+--> ERROR 2D000
+ALTER PROCEDURE ends SECURITY INVOKER;
+CALL ends();
+CREATE PROCEDURE in_sql() LANGUAGE sql AS 'CALL ends()';
+CALL in_sql();
+--> ERROR 2D000
+CREATE PROCEDURE modes(OUT chained text, OUT plain text, OUT later boolean) LANGUAGE plpgsql AS $$
+    DECLARE start timestamptz := now(); BEGIN COMMIT; SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; PERFORM pg_sleep(0.002); COMMIT AND CHAIN; chained := current_setting('transaction_isolation'); COMMIT; plain := current_setting('transaction_isolation'); later := now() > start; END $$;
+CALL modes(NULL, NULL, NULL);
+--> serializable|read committed|true

@@ -183,6 +183,30 @@ DROP FUNCTION domain_of;
 DROP FUNCTION fold CASCADE;
 INSERT INTO account (address) VALUES ('B@x');
 --> COUNT 1
+CREATE FUNCTION trimmed(s text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN RETURN btrim(s); END; $$;
+CREATE TABLE word (n int, s text, other int);
+CREATE UNIQUE INDEX ON word (trimmed(s));
+INSERT INTO word (s) VALUES ('a'), (' a');
+--> ERROR 23505
+
+-- A view keeps the columns of a function's row type.
+INSERT INTO word VALUES (1, 'a', 2);
+--> COUNT 1
+CREATE FUNCTION words() RETURNS SETOF word LANGUAGE sql AS 'TABLE word';
+CREATE VIEW last_column AS SELECT other FROM words();
+ALTER TABLE word DROP other;
+--> ERROR 2BP01
+ALTER TABLE word DROP n, ADD more int;
+TABLE last_column;
+--> 2
+
+-- A procedure can be named with or without its output parameters.
+CREATE PROCEDURE twin(a int, b int) LANGUAGE sql AS '';
+CREATE PROCEDURE twin(a int, OUT b int) LANGUAGE sql AS 'SELECT a';
+DROP PROCEDURE twin(int, int);
+--> ERROR 42725
+DROP PROCEDURE twin(IN int, int);
+DROP PROCEDURE twin(int, int);
 
 -- Catalogs
 CREATE FUNCTION library.report(a int, INOUT "B" text = 'x', OUT amount[], VARIADIC "time" date[] = NULL)

@@ -15,3 +15,8 @@ GRANT SELECT, INSERT ON customer TO reader;
 GRANT SELECT ON names TO PUBLIC;
 CREATE DOMAIN required_code AS varchar(3) NOT NULL;
 CREATE DOMAIN positive AS int DEFAULT 1 CHECK (VALUE > 0);
+CREATE FUNCTION app.discount(price numeric, percent int DEFAULT 10) RETURNS numeric LANGUAGE sql IMMUTABLE
+    AS 'SELECT price * (100 - percent) / 100';
+CREATE FUNCTION app.digits(OUT digit int) RETURNS SETOF int LANGUAGE sql STABLE AS 'SELECT generate_series(0, 9)';
+CREATE PROCEDURE app.tally(INOUT total bigint) LANGUAGE plpgsql AS $$ BEGIN COMMIT; total := total + 1; END $$;
+COMMENT ON PROCEDURE app.tally IS 'Adds one.';

@@ -63,6 +63,7 @@ final class UnsupportedFeatures {
             new Feature("(RENAME TO|SET SCHEMA) \\S+ ONLINE", "ONLINE for the instant change $1"),
             new Feature("(SUPPORT|TRANSFORM FOR TYPE|DEPENDS ON EXTENSION)", "$1"),
             new Feature("BEGIN ATOMIC (\\S+ )*(CREATE|ALTER|DROP|CALL|SET)", "$2 in BEGIN ATOMIC"),
+            new Feature("LANGUAGE \\S+ WINDOW", "a stored window function"),
             new Feature("AS EXECUTE", "CREATE TABLE AS EXECUTE"),
             new Feature("RETURNING WITH", "RETURNING WITH"),
             new Feature("ROWS FROM \\(", "ROWS FROM"),

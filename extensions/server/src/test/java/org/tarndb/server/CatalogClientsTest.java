@@ -1,5 +1,7 @@
 package org.tarndb.server;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import java.sql.CallableStatement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -83,6 +85,20 @@ class CatalogClientsTest {
                 Files.write(expected, lines);
             }
             assertIterableEquals(Files.readAllLines(expected), lines);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"simple", "extended"})
+    void pgjdbcCallsProcedureThatCommits(String mode) throws SQLException {
+        try (Connection connection = server.connect("preferQueryMode=" + mode + "&escapeSyntaxCallMode=call");
+                CallableStatement call = connection.prepareCall("{call app.tally(?)}")) {
+            call.setLong(1, 1);
+            call.registerOutParameter(1, Types.BIGINT);
+            call.execute();
+            assertEquals(2, call.getLong(1));
+            connection.setAutoCommit(false);
+            assertEquals("2D000", assertThrows(SQLException.class, call::execute).getSQLState());
         }
     }
 
@@ -173,7 +189,8 @@ class CatalogClientsTest {
                 "dT+",
                 "dD",
                 "db none",
-                "df+",
+                "df+ app.*",
+                "sf app.digits",
                 "dx none",
                 "d public.*",
                 "d app.*",

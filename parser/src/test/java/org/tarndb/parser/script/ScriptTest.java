@@ -62,6 +62,9 @@ class ScriptTest {
                 "SELECT X'00           | OPEN_STRING",
                 "SELECT 'it''          | OPEN_STRING",
                 "SELECT \"a;           | OPEN_IDENTIFIER",
+                "CREATE PROCEDURE p() BEGIN ATOMIC SELECT CASE WHEN a THEN t.end END; | NO_SEMICOLON",
+                "CREATE PROCEDURE p() BEGIN ATOMIC SELECT 1 AS case; END; | COMPLETE",
+                "SELECT begin atomic;  | COMPLETE",
                 "SELECT 1; /* ;        | OPEN_COMMENT",
                 "SELECT 1 /* /* */ ;   | OPEN_COMMENT",
             })

@@ -277,7 +277,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         for (Expression argument : node.arguments()) {
             if (argument instanceof NamedArgument named) {
                 if (named.name() == null || named.variadic()) {
-                    throw StatementErrors.unsupported("VARIADIC in a call of this function", named);
+                    return spreadCall(function, bound, named);
                 }
                 names.add(named.name().text());
             }
@@ -319,6 +319,23 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             }
             return false;
         }
+    }
+
+    /** Binds the call of a built-in function whose last argument is marked VARIADIC. */
+    private Expr spreadCall(String function, List<Expr> bound, NamedArgument last) {
+        SqlType array = bound.get(bound.size() - 1).type();
+        if (array.kind() != TypeKind.ARRAY) {
+            throw errorAt(last, ErrorCode.DATATYPE_MISMATCH, "VARIADIC argument must be an array");
+        }
+        List<Expr> elements = new ArrayList<>(bound);
+        elements.set(bound.size() - 1, Literal.ofNull(array.element()));
+        ResolvedCall call = last.name() != null || function.matches("greatest|least")
+                ? null
+                : context.resolve(function, elements, List.of()).withSpreadArray();
+        if (call == null) {
+            throw StatementErrors.unsupported("VARIADIC in a call of this function", last);
+        }
+        return context.call(call, bound);
     }
 
     /** Gives NULLIF the type that its first argument has as an operand of PostgreSQL's equality operator. */

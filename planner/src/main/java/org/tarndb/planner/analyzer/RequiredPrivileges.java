@@ -49,6 +49,10 @@ public record RequiredPrivileges(List<Requirement> requirements, List<Predicate<
                 .toList();
     }
 
+    public boolean callsRoutines() {
+        return requirements.stream().anyMatch(required -> required.privilege == Privilege.EXECUTE);
+    }
+
     /** Returns whether the plan reads a view, whose owner may have fewer privileges than an administrator. */
     public boolean usesViews() {
         for (int i = 0; i < requirements.size(); i++) {

@@ -74,7 +74,7 @@ public final class Routines {
                     .toList();
             text = declared.stream().map(Parameter::typeName).collect(Collectors.joining(", ", name + "(", ")"));
             found = found.stream()
-                    .filter(routine -> matches(routine, declared, type))
+                    .filter(routine -> matches(routine, declared, type != ObjectType.FUNCTION && !signature.hasModes()))
                     .toList();
         } else {
             found = found.stream().filter(hasType).toList();
@@ -96,14 +96,13 @@ public final class Routines {
     }
 
     /** A procedure can also be named by all its parameters, without their modes. */
-    private static boolean matches(RoutineDef routine, List<Parameter> declared, ObjectType type) {
+    private static boolean matches(RoutineDef routine, List<Parameter> declared, boolean mayListAll) {
         List<Long> inputs = declared.stream()
                 .filter(parameter -> parameter.mode().isInput())
                 .map(Parameter::typeOid)
                 .toList();
         return routine.inputOids().equals(inputs)
-                || (type != ObjectType.FUNCTION
-                        && inputs.size() == declared.size()
+                || (mayListAll
                         && routine.parameters().stream()
                                 .map(Parameter::typeOid)
                                 .toList()

@@ -120,7 +120,10 @@ public record PgNames(PgObjects objects, SearchPath path) {
 
     /** Returns the name of the type of a parameter. */
     public String printType(ColumnDef value) {
-        return printType(Objects.requireNonNull(objects.type(value.typeOid())), null);
+        SqlType base = value.type().baseType();
+        return value.domain() == null && (base.equals(SqlType.NAME) || base.equals(SqlType.OID))
+                ? value.type().toString()
+                : printType(Objects.requireNonNull(objects.type(value.typeOid())), null);
     }
 
     /** Returns the visible routines with a name, except for temporary ones unless it is qualified. */

@@ -1,5 +1,10 @@
 package org.tarndb.planner.function;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.tarndb.storage.type.SqlType;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +26,7 @@ public final class FunctionDefinition implements Function {
     private final Signature signature;
     private final Declaration declaration;
     private final @Nullable Routine routine;
+    private final AtomicReference<@Nullable FunctionDefinition> spread = new AtomicReference<>();
 
     FunctionDefinition(Signature signature, Declaration declaration) {
         this(signature, declaration, null);
@@ -42,6 +48,39 @@ public final class FunctionDefinition implements Function {
         declaration.input = Input.SESSION;
         return new FunctionDefinition(
                 new Signature(PgNames.qualified(stored.name()), List.of(), 0, false, List.of()), declaration, routine);
+    }
+
+    /** Returns the variant of a variadic function whose last argument is an array of its remaining ones, or null. */
+    @Nullable
+    FunctionDefinition withSpreadArray() {
+        if (!signature.variadic() || kind() != Kind.SCALAR) {
+            return null;
+        }
+        if (spread.get() == null) {
+            Declaration variant = new Declaration(Kind.SCALAR, "", "", (ScalarFunction) this::applySpread);
+            variant.nullPolicy = NullPolicy.NULLABLE;
+            variant.volatility = declaration.volatility;
+            variant.input = declaration.input;
+            spread.compareAndSet(null, new FunctionDefinition(signature, variant));
+        }
+        return spread.get();
+    }
+
+    private @Nullable Object applySpread(Arguments packed) {
+        int last = packed.count() - 1;
+        if (packed.isNull(last) && !sqlName().equals("format")) {
+            return null;
+        }
+        List<@Nullable Object> values = new ArrayList<>(Arrays.asList(packed.toArray()).subList(0, last));
+        values.addAll(packed.isNull(last) ? List.of() : SqlType.elements(packed.value(last)));
+        List<SqlType> types = IntStream.range(0, values.size())
+                .mapToObj(i -> i < last ? packed.type(i) : packed.type(last).element())
+                .toList();
+        Arguments arguments = new Arguments(types, packed.resultType(), packed.context());
+        for (int i = 0; i < values.size(); i++) {
+            arguments.set(i, values.get(i));
+        }
+        return nullPolicy().isStrict() && values.contains(null) ? null : implementation(ScalarFunction.class).apply(arguments);
     }
 
     /** Returns the stored function, or null for a built-in one. */

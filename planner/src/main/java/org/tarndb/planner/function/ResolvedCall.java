@@ -1,5 +1,7 @@
 package org.tarndb.planner.function;
 
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
 import java.util.List;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.type.SqlType;
@@ -57,6 +59,17 @@ public record ResolvedCall(
     /** Returns the intrinsic that implements the overload, or else its definition. */
     public Function function() {
         return definition.implementation(Object.class) instanceof Intrinsic intrinsic ? intrinsic : definition;
+    }
+
+    /** Returns this call with an array in place of its last argument, or null if the function is not variadic there. */
+    public @Nullable ResolvedCall withSpreadArray() {
+        FunctionDefinition spread = definition.withSpreadArray();
+        if (spread == null || argumentTypes.size() != definition.signature().parameters().size()) {
+            return null;
+        }
+        List<SqlType> types = new ArrayList<>(argumentTypes);
+        types.add(SqlType.array(types.remove(types.size() - 1)));
+        return new ResolvedCall(spread, types, columns, defaults, positions);
     }
 
     /** Returns this call with a single result column of another type. */

@@ -1,5 +1,7 @@
 package org.tarndb.planner.function;
 
+import java.util.function.UnaryOperator;
+import org.tarndb.storage.type.Collation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -69,6 +71,12 @@ public record Routine(
     /** Returns a copy with the row type of a column definition list. */
     public Routine withResultType(SqlType type) {
         return new Routine(definition, parameters, result.withType(type), table);
+    }
+
+    /** Returns a copy whose strings have the collation of the call's arguments. */
+    Routine withCollation(Collation collation) {
+        UnaryOperator<ColumnDef> collated = value -> value.withType(collation.passTo(value.type()));
+        return new Routine(definition, parameters.stream().map(collated).toList(), collated.apply(result), table);
     }
 
     public List<ColumnDef> inputs() {

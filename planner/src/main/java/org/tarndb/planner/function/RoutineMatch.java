@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.type.Collation;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -192,6 +193,6 @@ public final class RoutineMatch {
             return argument >= 0 && types.get(argument).kind() == TypeKind.ROW
                     ? types.get(argument)
                     : ResolvedCall.UNDEFINED_RECORD;
-        });
+        }).withCollation(Collation.of(types));
     }
 }

@@ -412,10 +412,15 @@ final class StatementExecutor {
         if (!database.isReplicated()) {
             return false;
         }
+        if (plan instanceof CallPlan) {
+            return true;
+        }
         if (plan instanceof CommandPlan) {
             return prepared.parsed().statement() instanceof Backup backup && backup.kind() == Backup.Kind.BACKUP_TO;
         }
-        return plan instanceof QueryPlan ? prepared.parsed().readsReplicatedData() : database.isLeader();
+        return plan instanceof QueryPlan
+                ? prepared.parsed().readsReplicatedData() || prepared.privileges().callsRoutines()
+                : database.isLeader();
     }
 
     private Result query(DefaultPreparedSql prepared, StatementContext context, Mode mode, long limit) {

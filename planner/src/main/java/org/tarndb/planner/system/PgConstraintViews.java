@@ -222,7 +222,7 @@ final class PgConstraintViews {
                     && !routine.body().uses().contains(target)) {
                 to = new Location(PgObjects.PG_TYPE_OID, TypeOids.ofObject(target.id()), 0);
             }
-            boolean impliedByColumn = isRule
+            boolean impliedByColumn = (isRule || source.kind().isRoutine())
                     && target.kind().hasRows()
                     && dependencies.stream()
                             .anyMatch(other -> other.referenced().kind() == ObjectKind.COLUMN

@@ -31,6 +31,6 @@ public record RoutineParameter(
         TABLE
     }
 
-    /** The parameter list that selects an overload. See {@link QualifiedName#signature}. */
-    public record Signature(List<RoutineParameter> parameters, Position position) implements Node {}
+    /** The parameter list that selects an overload, and whether any parameter states its mode. */
+    public record Signature(List<RoutineParameter> parameters, boolean hasModes, Position position) implements Node {}
 }
