@@ -425,6 +425,27 @@ class ClusterTest {
 
     @Test
     @Tag("slow")
+    void followersCallStoredFunctionsAndDeriveTheirIndexes() throws Exception {
+        String leader = cluster.startAll("ab", PATIENT);
+        String follower = cluster.followers().get(0);
+        cluster.run(leader, """
+                CREATE TABLE t (s text);
+                CREATE FUNCTION fold(s text) RETURNS text IMMUTABLE RETURN lower(s);
+                CREATE FUNCTION found(key text) RETURNS bigint RETURN (SELECT count(*) FROM t WHERE fold(s) = key);
+                CREATE FUNCTION total() RETURNS bigint STABLE RETURN (SELECT count(*) FROM t);
+                CREATE PROCEDURE add(s text) BEGIN ATOMIC INSERT INTO t VALUES (s); END;
+                CREATE UNIQUE INDEX ON t (fold(s))""");
+        for (int i = 1; i <= 20; i++) {
+            cluster.run(leader, "CALL add('A" + i + "')");
+            assertEquals(Integer.toString(i), cluster.run(follower, "SELECT total()"));
+            assertEquals("1", cluster.run(follower, "SELECT found('a" + i + "')"));
+        }
+        assertEquals(cluster.run(leader, "CHECK TABLE t"), cluster.run(follower, "CHECK TABLE t"));
+        assertFails("25006", "", () -> cluster.run(follower, "CALL add('b')"));
+    }
+
+    @Test
+    @Tag("slow")
     void peersNeedTrustedCertificate() throws Exception {
         String authority = ";peer_tls_ca=" + directory.resolve("good.crt");
         String leader = cluster.startAll("ab", PATIENT + certificate("good") + authority);

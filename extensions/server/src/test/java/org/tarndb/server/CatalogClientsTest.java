@@ -79,6 +79,7 @@ class CatalogClientsTest {
                 ExternalPrograms.ENABLED ? DriverManager.getConnection(postgresUrl()) : server.connect("")) {
             List<String> lines = new ArrayList<>();
             describeDatabase(connection.getMetaData(), lines);
+            lines.replaceAll(line -> line.replaceFirst("_\\d{5,}$", "_OID")); // The specific name of a routine
             describeResult(connection, lines);
             describeTypes(connection.unwrap(BaseConnection.class).getTypeInfo(), lines);
             if (ExternalPrograms.ENABLED && Boolean.getBoolean("record")) {

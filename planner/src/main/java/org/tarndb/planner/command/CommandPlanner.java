@@ -1,5 +1,7 @@
 package org.tarndb.planner.command;
 
+import java.util.Map;
+import org.tarndb.storage.catalog.ObjectAddress;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -57,7 +59,12 @@ public final class CommandPlanner {
             }
             for (CheckDef check : table.checks()) {
                 if (check.validated() && !check.notNull()) {
-                    rows.add(verifyCheckConstraint(version, table, check, session.context()));
+                    // The owner's functions must not run with the privileges of an administrator who checks the table.
+                    session.runAs(
+                            version.catalog().access().acl(ObjectAddress.of(table)).owner(),
+                            Map.of(),
+                            session.cancellation(),
+                            context -> rows.add(verifyCheckConstraint(version, table, check, context)));
                 }
             }
             return new ListRows(CHECK_TABLE_COLUMNS, rows);
