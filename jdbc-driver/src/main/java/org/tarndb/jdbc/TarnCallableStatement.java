@@ -41,6 +41,9 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
 
     private final BitSet outputMarkers;
 
+    /** The number of result columns, or 0 if only the types of the arguments will select the overload. */
+    private final int columnCount;
+
     /** The zero-based positions of all output parameters. */
     private final BitSet outputs;
 
@@ -54,6 +57,7 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
             BitSet outputMarkers) {
         super(connection, scrollable, holdability, prepared);
         this.outputMarkers = outputMarkers;
+        this.columnCount = prepared.columns().size();
         this.outputs = (BitSet) outputMarkers.clone();
     }
 
@@ -125,7 +129,7 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
 
     private void register(int index) throws SQLException {
         requireOpen();
-        if (index < 1 || index > markerCount()) {
+        if (index < 1 || index > markerCount() || (columnCount > 0 && !isOutput(index) && outputs.cardinality() >= columnCount)) {
             throw notOutput(index);
         }
         outputs.set(index - 1);
