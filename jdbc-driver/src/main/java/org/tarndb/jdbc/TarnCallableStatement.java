@@ -129,7 +129,9 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
 
     private void register(int index) throws SQLException {
         requireOpen();
-        if (index < 1 || index > markerCount() || (columnCount > 0 && !isOutput(index) && outputs.cardinality() >= columnCount)) {
+        if (index < 1
+                || index > markerCount()
+                || (columnCount > 0 && !isOutput(index) && outputs.cardinality() >= columnCount)) {
             throw notOutput(index);
         }
         outputs.set(index - 1);

@@ -48,6 +48,7 @@ class CatalogLookupTest {
                 CREATE FUNCTION pass() RETURNS trigger AS 'BEGIN RETURN NEW; END' LANGUAGE plpgsql;
                 CREATE TRIGGER passes BEFORE UPDATE OF n ON child FOR EACH ROW EXECUTE FUNCTION pass();
                 CREATE VIEW codes AS SELECT code, 'sad'::mood AS mood FROM parent, pg_namespace;
+                CREATE MATERIALIZED VIEW totals AS SELECT count(*) FROM child;
                 CREATE TEMPORARY TABLE scratch (id int PRIMARY KEY);
                 ALTER TABLE _child RENAME TO _renamed;
                 COMMENT ON SCHEMA other IS 'a'; COMMENT ON TABLE parent IS 'b'; COMMENT ON COLUMN parent.code IS 'c';

@@ -1,14 +1,14 @@
 package org.tarndb.server;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import java.sql.CallableStatement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
@@ -99,7 +99,8 @@ class CatalogClientsTest {
             call.execute();
             assertEquals(2, call.getLong(1));
             connection.setAutoCommit(false);
-            assertEquals("2D000", assertThrows(SQLException.class, call::execute).getSQLState());
+            assertEquals(
+                    "2D000", assertThrows(SQLException.class, call::execute).getSQLState());
         }
     }
 

@@ -309,7 +309,10 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
                 ? name
                 : new QualifiedName(
                         name.parts(),
-                        new RoutineParameter.Signature(List.copyOf(parameters(list)), list.routineParameter().stream().anyMatch(item -> item.parameterMode() != null), source.position(list)),
+                        new RoutineParameter.Signature(
+                                List.copyOf(parameters(list)),
+                                list.routineParameter().stream().anyMatch(item -> item.parameterMode() != null),
+                                source.position(list)),
                         name.position());
     }
 }

@@ -1,12 +1,11 @@
 package org.tarndb.planner.command;
 
-import java.util.Map;
-import org.tarndb.storage.catalog.ObjectAddress;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
@@ -25,6 +24,7 @@ import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.Namespace;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.check.CheckResult;
@@ -61,7 +61,10 @@ public final class CommandPlanner {
                 if (check.validated() && !check.notNull()) {
                     // The owner's functions must not run with the privileges of an administrator who checks the table.
                     session.runAs(
-                            version.catalog().access().acl(ObjectAddress.of(table)).owner(),
+                            version.catalog()
+                                    .access()
+                                    .acl(ObjectAddress.of(table))
+                                    .owner(),
                             Map.of(),
                             session.cancellation(),
                             context -> rows.add(verifyCheckConstraint(version, table, check, context)));

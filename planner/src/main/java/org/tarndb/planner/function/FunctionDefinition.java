@@ -2,15 +2,15 @@ package org.tarndb.planner.function;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.stream.IntStream;
-import org.tarndb.storage.type.SqlType;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.function.Declarations.Declaration;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.type.SqlType;
 
 /** One overload of a function or operator in the {@link FunctionRegistry}, or a stored function. Immutable. */
 public final class FunctionDefinition implements Function {
@@ -71,7 +71,8 @@ public final class FunctionDefinition implements Function {
         if (packed.isNull(last) && !sqlName().equals("format")) {
             return null;
         }
-        List<@Nullable Object> values = new ArrayList<>(Arrays.asList(packed.toArray()).subList(0, last));
+        List<@Nullable Object> values =
+                new ArrayList<>(Arrays.asList(packed.toArray()).subList(0, last));
         values.addAll(packed.isNull(last) ? List.of() : SqlType.elements(packed.value(last)));
         List<SqlType> types = IntStream.range(0, values.size())
                 .mapToObj(i -> i < last ? packed.type(i) : packed.type(last).element())
@@ -80,7 +81,9 @@ public final class FunctionDefinition implements Function {
         for (int i = 0; i < values.size(); i++) {
             arguments.set(i, values.get(i));
         }
-        return nullPolicy().isStrict() && values.contains(null) ? null : implementation(ScalarFunction.class).apply(arguments);
+        return nullPolicy().isStrict() && values.contains(null)
+                ? null
+                : implementation(ScalarFunction.class).apply(arguments);
     }
 
     /** Returns the stored function, or null for a built-in one. */

@@ -1,8 +1,8 @@
 package org.tarndb.planner.function;
 
 import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.type.SqlType;
 
@@ -64,7 +64,8 @@ public record ResolvedCall(
     /** Returns this call with an array in place of its last argument, or null if the function is not variadic there. */
     public @Nullable ResolvedCall withSpreadArray() {
         FunctionDefinition spread = definition.withSpreadArray();
-        if (spread == null || argumentTypes.size() != definition.signature().parameters().size()) {
+        if (spread == null
+                || argumentTypes.size() != definition.signature().parameters().size()) {
             return null;
         }
         List<SqlType> types = new ArrayList<>(argumentTypes);

@@ -1,10 +1,9 @@
 package org.tarndb.planner.function;
 
-import java.util.function.UnaryOperator;
-import org.tarndb.storage.type.Collation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -12,6 +11,7 @@ import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Parameter;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 
 /**

@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.type.Collation;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -19,6 +18,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Parameter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -186,13 +186,14 @@ public final class RoutineMatch {
         }
         List<Integer> positions = positions();
         return Routine.of(routine(), (parameter, position) -> {
-            if (parameter.isPolymorphic()) {
-                return resolver.instantiate(typeOf(parameter, false), signature);
-            }
-            int argument = positions.indexOf(position);
-            return argument >= 0 && types.get(argument).kind() == TypeKind.ROW
-                    ? types.get(argument)
-                    : ResolvedCall.UNDEFINED_RECORD;
-        }).withCollation(Collation.of(types));
+                    if (parameter.isPolymorphic()) {
+                        return resolver.instantiate(typeOf(parameter, false), signature);
+                    }
+                    int argument = positions.indexOf(position);
+                    return argument >= 0 && types.get(argument).kind() == TypeKind.ROW
+                            ? types.get(argument)
+                            : ResolvedCall.UNDEFINED_RECORD;
+                })
+                .withCollation(Collation.of(types));
     }
 }

@@ -419,7 +419,8 @@ final class StatementExecutor {
             return prepared.parsed().statement() instanceof Backup backup && backup.kind() == Backup.Kind.BACKUP_TO;
         }
         return plan instanceof QueryPlan
-                ? prepared.parsed().readsReplicatedData() || prepared.privileges().callsRoutines()
+                ? prepared.parsed().readsReplicatedData()
+                        || prepared.privileges().callsRoutines()
                 : database.isLeader();
     }
 

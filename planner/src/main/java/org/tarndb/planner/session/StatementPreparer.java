@@ -94,7 +94,8 @@ final class StatementPreparer {
             if (target != null && transaction.awaitDdl(target, cancellation)) {
                 return plan(parsed, cancellation);
             }
-            if (!engine.database().isReplicated() || !(parsed.readsReplicatedData() || e.code() == ErrorCode.UNDEFINED_FUNCTION)) {
+            if (!engine.database().isReplicated()
+                    || !(parsed.readsReplicatedData() || e.code() == ErrorCode.UNDEFINED_FUNCTION)) {
                 throw e;
             }
             // The statement may use an object whose creation has not reached this node yet.
