@@ -42,6 +42,13 @@ WITH i AS (INSERT INTO t VALUES (30, 1)) INSERT INTO t VALUES (31, 1);
 --> COUNT 1
 SELECT calls();
 --> bs:I br:I(31,10) br:I(30,10) ar:I(31,10) ar:I(30,10) as:I
+CREATE TABLE side (id int);
+CREATE TRIGGER side AFTER INSERT ON side EXECUTE FUNCTION note();
+CREATE TRIGGER side_row AFTER INSERT ON side FOR EACH ROW EXECUTE FUNCTION note();
+WITH i AS (INSERT INTO side VALUES (1)) DELETE FROM t WHERE id = 31;
+--> COUNT 1
+SELECT calls();
+--> bs:D br:D(31,10) ar:D(31,10) as:D side_row:I(1) side:I
 TRUNCATE t;
 SELECT calls();
 --> bs:T as:T

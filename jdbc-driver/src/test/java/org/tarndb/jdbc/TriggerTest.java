@@ -87,7 +87,9 @@ class TriggerTest {
                     List.of("a1 a10000 10000000 d1 d10000"),
                     column(connection, LOG + " WHERE n IN (1, 10000, 10001, 10002, 20001, 20002)"));
 
-            run(connection, "DELETE FROM t WHERE id > 500; ALTER TABLE t SET (engine = 'memory')");
+            run(connection, "TRUNCATE t");
+            run(connection, "ALTER TABLE t SET (engine = 'memory')");
+            run(connection, "INSERT INTO t SELECT i, repeat('x', 1000) FROM generate_series(1, 500) i");
             assertState(
                     "53200",
                     () -> run(connection, "DO 'BEGIN FOR i IN 1..20 LOOP UPDATE t SET id = id; END LOOP; END'"));

@@ -51,6 +51,7 @@ public final class ExecutionContext implements PooledContext {
         private @Nullable Map<Plan, Object> shared;
         private final List<Runnable> sharedCleanup = new ArrayList<>();
         private @Nullable StatementScope scope;
+        private Runnable mainStatementEnd = () -> {};
         private @Nullable Profile profile;
         private IntConsumer readListener = rows -> {};
         private @Nullable Reservation valueMemory;
@@ -101,6 +102,15 @@ public final class ExecutionContext implements PooledContext {
     /** Opens a table snapshot. See {@link VersionResolver#tableSnapshot}. */
     public SnapshotTable tableSnapshot(SnapshotSource source) {
         return versions.tableSnapshot(source);
+    }
+
+    /** Sets an action that precedes the unread data-modifying statements in WITH. It may run several times. */
+    public void onMainStatementEnd(Runnable action) {
+        bindings.mainStatementEnd = action;
+    }
+
+    public void endMainStatement() {
+        bindings.mainStatementEnd.run();
     }
 
     public void setReadListener(IntConsumer listener) {

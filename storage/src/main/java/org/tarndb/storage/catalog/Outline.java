@@ -67,6 +67,7 @@ final class Outline {
         if (trigger.constraintName() != null) {
             ObjectAddress constraint =
                     add(ObjectKind.CONSTRAINT, trigger.id(), trigger.constraintName(), Namespace.CONSTRAINT);
+            depend(constraint, Dependency.Type.AUTOMATIC, List.of(ObjectAddress.of(object)));
             depend(constraint, Dependency.Type.INTERNAL, List.of(address));
         }
     }

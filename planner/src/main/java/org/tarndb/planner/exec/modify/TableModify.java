@@ -11,6 +11,7 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.TableDef;
@@ -145,6 +146,9 @@ public record TableModify(
 
     Result write(Plan source, ExecutionContext execution) {
         TableWriter writer = new TableWriter(this, execution.scope(), execution);
+        if (source instanceof WithSubPlans) {
+            execution.onMainStatementEnd(writer::endTriggers);
+        }
         try (Operator rows = source.open(execution)) {
             for (Batch batch; (batch = rows.next()) != null; ) {
                 for (int row = 0; row < batch.size(); row++) {

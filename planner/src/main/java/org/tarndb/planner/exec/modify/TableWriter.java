@@ -347,14 +347,19 @@ public final class TableWriter {
         }
     }
 
-    /** Ends the changes, and returns the rows of RETURNING, or else the number of changed rows. */
-    public Result result() {
+    /** Queues the AFTER STATEMENT triggers, once no further row will change. Idempotent. */
+    void endTriggers() {
         if (triggers != null) {
             Stream.of(Action.Kind.DELETE, Action.Kind.UPDATE, Action.Kind.INSERT)
-                    .map(triggers::get)
+                    .map(triggers::remove)
                     .filter(Objects::nonNull)
                     .forEach(StatementTriggers.Operation::end);
         }
+    }
+
+    /** Ends the changes, and returns the rows of RETURNING, or else the number of changed rows. */
+    public Result result() {
+        endTriggers();
         return returned == null ? Result.ofCount(count) : Result.ofRows(returned);
     }
 

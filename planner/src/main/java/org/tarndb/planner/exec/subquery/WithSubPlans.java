@@ -36,6 +36,9 @@ public record WithSubPlans(Plan input, List<SubPlan> subPlans) implements Plan.U
     /** After the last row, runs the unread data-modifying statements, last to first as PostgreSQL does. */
     private @Nullable Batch next(Operator rows, ExecutionContext context) {
         Batch batch = rows.next();
+        if (batch == null) {
+            context.endMainStatement();
+        }
         for (int i = subPlans.size() - 1; batch == null && i >= 0; i--) {
             if (subPlans.get(i).isRequired()) {
                 CteScan.spool(subPlans.get(i), context).start();
