@@ -183,12 +183,12 @@ SELECT run($$ DECLARE c refcursor := 'missing'; BEGIN FETCH c INTO o; END $$);
 --> ERROR 34000
 CREATE FUNCTION names(c refcursor, low int) RETURNS refcursor LANGUAGE plpgsql AS $$ BEGIN OPEN c FOR SELECT name FROM t WHERE id >= low ORDER BY id; low := 9; RETURN c; END $$;
 BEGIN;
-SELECT names('mine', 2);
+SELECT names('mine', 2)::text;
 --> mine
 FETCH ALL FROM mine;
 --> ERROR 34000
 COMMIT;
-SELECT names('mine', 2);
+SELECT names('mine', 2)::text;
 --> ERROR 34000
 FETCH ALL FROM mine;
 --> ERROR 34000

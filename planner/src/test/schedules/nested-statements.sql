@@ -313,3 +313,13 @@ a: SELECT * FROM log ORDER BY n
 --> a: [[54001]]
 a: UPDATE q SET sql = 'SELECT ask_stable(sql) FROM q'; SELECT ask_stable(sql) FROM q
 --> a: error 54001
+
+-- A PL/pgSQL handler catches the violation that a concurrent commit causes, and its retry sees that commit.
+a: CREATE TABLE t (id int PRIMARY KEY, n bigint)
+a: BEGIN; INSERT INTO t VALUES (1, 10)
+--> a: 1
+b: DO $$ BEGIN LOOP UPDATE t SET n = n + 1 WHERE id = 1;EXIT WHEN found;BEGIN INSERT INTO t VALUES (1, 1);EXIT;EXCEPTION WHEN unique_violation THEN END;END LOOP;END $$
+--> b waits
+a: COMMIT
+a: SELECT n FROM t
+--> a: [[11]]

@@ -1,5 +1,6 @@
 package org.tarndb.jdbc;
 
+import java.util.Objects;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.Reader;
@@ -552,12 +553,14 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
         return wasNull ? null : reader.readObject(rows, column - 1);
     }
 
-    /** Returns the remaining rows of a cursor, as pgjdbc does. */
+    /** Returns the remaining rows of a cursor and closes it, as pgjdbc does. */
     private ResultSet fetchCursor(String name) throws SQLException {
+        String quoted = '"' + name.replace("\"", "\"\"") + '"';
         Statement fetch = connection.createStatement();
-        fetch.closeOnCompletion();
         try {
-            return fetch.executeQuery("FETCH ALL FROM \"" + name.replace("\"", "\"\"") + '"');
+            fetch.closeOnCompletion();
+            fetch.execute("FETCH ALL FROM " + quoted + "; CLOSE " + quoted);
+            return Objects.requireNonNull(fetch.getResultSet());
         } catch (SQLException e) {
             fetch.close();
             throw e;
