@@ -186,10 +186,11 @@ BEGIN;
 SELECT names('mine', 2)::text;
 --> mine
 FETCH ALL FROM mine;
---> ERROR 34000
+--> NULL
+--> two
 COMMIT;
 SELECT names('mine', 2)::text;
---> ERROR 34000
+--> mine
 FETCH ALL FROM mine;
 --> ERROR 34000
 

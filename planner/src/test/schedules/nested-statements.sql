@@ -321,5 +321,6 @@ a: BEGIN; INSERT INTO t VALUES (1, 10)
 b: DO $$ BEGIN LOOP UPDATE t SET n = n + 1 WHERE id = 1;EXIT WHEN found;BEGIN INSERT INTO t VALUES (1, 1);EXIT;EXCEPTION WHEN unique_violation THEN END;END LOOP;END $$
 --> b waits
 a: COMMIT
+--> b: 0
 a: SELECT n FROM t
 --> a: [[11]]

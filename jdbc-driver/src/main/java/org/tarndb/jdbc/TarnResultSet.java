@@ -1,6 +1,5 @@
 package org.tarndb.jdbc;
 
-import java.util.Objects;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.Reader;
@@ -28,6 +27,7 @@ import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.Calendar;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.convert.BinaryLob;
 import org.tarndb.jdbc.convert.ColumnReader;

@@ -85,7 +85,7 @@ class PlPgSqlTest {
         ResultSet cursor = (ResultSet) result.getObject(1);
         assertTrue(cursor.next());
         assertEquals(7, cursor.getInt(1));
-assertEquals("34000", failure("CLOSE \"" + result.getString(1) + '"').getSQLState());
+        assertEquals("34000", failure("CLOSE \"" + result.getString(1) + '"').getSQLState());
     }
 
     @Test
