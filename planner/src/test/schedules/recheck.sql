@@ -470,3 +470,11 @@ b: SELECT id FROM t WHERE 1 IN (SELECT x FROM unnest(ARRAY[k]) x) ORDER BY id FO
 --> b waits
 a: COMMIT
 --> b: [[1]]
+a: CREATE TABLE document (id int PRIMARY KEY, body jsonb); INSERT INTO document VALUES (1, '[1.0]')
+--> a: 1
+a: BEGIN; UPDATE document SET body = '[1.00]'
+--> a: 1
+b: DELETE FROM document WHERE body::text = '[1.0]'
+--> b waits
+a: COMMIT
+--> b: 0

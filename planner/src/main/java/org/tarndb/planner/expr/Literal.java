@@ -30,15 +30,17 @@ public record Literal(SqlType type, @Nullable Object value) implements Expr {
         return type.literal(value);
     }
 
-    /** Returns whether two constants are interchangeable. The JSON numbers 1.0 and 1.00 are equal, but print differently. */
+    /** Returns whether two values are interchangeable. The JSON numbers 1.0 and 1.00 are equal, but print differently. */
+    public static boolean isSameValue(@Nullable Object a, @Nullable Object b) {
+        return a == b
+                || (Objects.deepEquals(a, b)
+                        && (!(a instanceof Json || a instanceof List)
+                                || a.toString().equals(String.valueOf(b))));
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Literal that
-                && type.equals(that.type)
-                && Objects.deepEquals(value, that.value)
-                && (value == that.value
-                        || !(value instanceof Json || value instanceof List)
-                        || toString().equals(that.toString()));
+        return other instanceof Literal that && type.equals(that.type) && isSameValue(value, that.value);
     }
 
     @Override

@@ -21,6 +21,7 @@ import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -179,7 +180,7 @@ public final class MaterializedViews {
             }
             if (Arrays.stream(values).allMatch(Objects::nonNull)
                     && IntStream.range(0, values.length)
-                            .allMatch(i -> Objects.deepEquals(values[i], writer.read(view, conflict.row(), i)))) {
+                            .allMatch(i -> Literal.isSameValue(values[i], writer.read(view, conflict.row(), i)))) {
                 throw new TarnException(
                         ErrorCode.MORE_THAN_ONE_ROW, "new data for " + view.describe() + " contains duplicate rows");
             }

@@ -6,7 +6,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.ToIntFunction;
@@ -15,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.RowWriter;
@@ -144,7 +144,7 @@ public final class Recheck {
         @Nullable Object[] after = fromRow(newer, rows);
         for (Condition condition : conditions) {
             // Skipping unchanged conditions keeps a subquery from running, and locking rows, a second time.
-            if (columnsOf(condition.test).stream().anyMatch(i -> i < width && !Objects.deepEquals(before[i], after[i]))
+            if (columnsOf(condition.test).stream().anyMatch(i -> i < width && !Literal.isSameValue(before[i], after[i]))
                     && !compile(condition.test).test(i -> i < width ? after[i] : before[i - width], context)) {
                 if (condition.nullEnd == 0) {
                     return null;
