@@ -95,7 +95,9 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
         LongFunction<ViewDef> definition = id -> ViewHandler.withOptions(
                 new ViewDef(id, name, columns, defined.query, Collections.emptySortedMap(), source, List.of()),
                 node.options());
-        if (ddl.reserve(name, node.orReplace())) {
+        boolean replaces = node.orReplace()
+                && (ddl.names().catalog().isNameInUse(name) || !ddl.schema().tryReserveName(name));
+        if (!replaces) {
             ddl.own(ddl.schema().createObject(definition));
             return;
         }
