@@ -78,7 +78,7 @@ class RandomDdlTest {
             COMMENT ON COLUMN $o.$c IS '$n'
             DROP TYPE $o
             CREATE FUNCTION $s.$n(a bigint) RETURNS int IMMUTABLE RETURN a + 1
-            CREATE FUNCTION $s.$n(a bigint, b $y = NULL) RETURNS int LANGUAGE sql AS 'SELECT 1'
+            CREATE FUNCTION $s.$n(a bigint, b $e = NULL) RETURNS int LANGUAGE sql AS 'SELECT 1'
             CREATE FUNCTION $s.$n(a bigint = $f(1)) RETURNS int RETURN $f(2) + nextval('$q')
             CREATE FUNCTION $s.$n(a bigint) RETURNS int BEGIN ATOMIC SELECT 1 FROM $r WHERE $c IS NULL; END
             CREATE VIEW $s.$n AS SELECT $f(1) AS $n
