@@ -243,6 +243,23 @@ class ShellScriptTest {
     }
 
     @Test
+    void listsRoutines() {
+        assertEquals("""
+                schema,name,type,arguments,result
+                public,one,function,n integer,integer
+                public,other,procedure,IN text,""
+                """, csv("""
+                CREATE FUNCTION one(n int) RETURNS int BEGIN ATOMIC
+                    SELECT 0;
+                    SELECT 1;
+                END;
+                CREATE PROCEDURE other(text) LANGUAGE sql AS '';
+                CREATE FUNCTION two() RETURNS int RETURN 2;
+                \\df o*
+                """));
+    }
+
+    @Test
     void warnsAboutUncommittedChangesWithoutAutoCommit() {
         assertEquals(
                 "WARNING: the open transaction was rolled back\n",

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.script.Completeness;
 import org.tarndb.parser.script.Highlighter;
 import org.tarndb.parser.script.TokenClass;
 
@@ -59,7 +60,7 @@ public final class ScriptReader {
             for (Token token = tokens.poll(); token != null; token = tokens.poll()) {
                 if (token.text().startsWith("\\")) {
                     return new ScriptEntry(token.text().strip(), token.line(), List.of());
-                } else if (!token.text().equals(";")) {
+                } else if (!token.text().equals(";") || isInRoutineBody()) {
                     append(token);
                 } else if (!statement.isEmpty()) {
                     return takeStatement();
@@ -71,6 +72,10 @@ public final class ScriptReader {
             unclosed = null;
         }
         return null;
+    }
+
+    private boolean isInRoutineBody() {
+        return words.contains("ATOMIC") && Completeness.of(statement + ";") == Completeness.NO_SEMICOLON;
     }
 
     /** Removes and returns the statement that has no semicolon yet, or returns null if there is none. */
