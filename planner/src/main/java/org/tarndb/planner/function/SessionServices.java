@@ -64,8 +64,11 @@ public interface SessionServices {
     /** Sends a message to the client, unless {@code client_min_messages} excludes it. */
     default void notice(Notice notice) {}
 
+    /** Sends a notice. Any lines after the first become its detail. */
     default void notice(String message) {
-        notice(new Notice(Notice.Severity.NOTICE, message));
+        String[] parts = message.split("\n", 2);
+        Notice.Severity severity = Notice.Severity.NOTICE;
+        notice(new Notice(severity, severity.sqlState(), parts[0], parts.length > 1 ? parts[1] : null, null));
     }
 
     /** Returns the number of triggers that are running. */
