@@ -55,17 +55,7 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     }
 
     private FunctionCall call(List<Expression> arguments) {
-        return new FunctionCall(
-                node.name(),
-                arguments,
-                false,
-                false,
-                List.of(),
-                List.of(),
-                null,
-                FunctionCall.NullTreatment.UNSPECIFIED,
-                null,
-                node.position());
+        return FunctionCall.of(node.name(), arguments);
     }
 
     private String alias() {

@@ -207,7 +207,7 @@ class ObjectReferences implements SqlRewriter {
         uses.add(ObjectAddress.of(sequence));
         List<Expression> arguments = new ArrayList<>(call.arguments());
         arguments.set(0, literal(nameOf(sequence)));
-        return FunctionCall.of(call.name().last(), arguments);
+        return FunctionCall.of(call.name(), arguments);
     }
 
     private static Expression withoutCast(Expression argument) {
