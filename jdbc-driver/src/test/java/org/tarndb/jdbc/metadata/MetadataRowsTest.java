@@ -187,7 +187,7 @@ class MetadataRowsTest {
     @Test
     void ordersTypesByJdbcCode() {
         List<Map<String, @Nullable Object>> rows = read(MetadataRows.typeInfo());
-        assertEquals(19, rows.size());
+        assertEquals(21, rows.size());
         List<Long> numbers =
                 rows.stream().map(row -> (Long) row.get("DATA_TYPE")).toList();
         assertEquals(numbers.stream().sorted().toList(), numbers);
