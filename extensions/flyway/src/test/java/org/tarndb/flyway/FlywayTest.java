@@ -50,6 +50,10 @@ class FlywayTest {
         Flyway flyway = configure(CUSTOMER, """
                 CREATE TYPE mood AS ENUM ('a;b'); CREATE SEQUENCE ticket; /* ; /* ; */ ; */
                 CREATE VIEW emails AS SELECT email AS a$b FROM customer;
+                CREATE TYPE pair AS (a mood, b int); CREATE DOMAIN amount AS int;
+                CREATE FUNCTION "Twice"(int) RETURNS int RETURN 2 * $1;
+                CREATE PROCEDURE rest(p pair, OUT n amount) LANGUAGE plpgsql AS $$ BEGIN n := 1; END $$;
+                CREATE AGGREGATE total(text) (SFUNC = concat, STYPE = text);
                 CREATE INDEX ON customer (id) WHERE online;
                 INSERT INTO customer (email) SELECT $x$;'$$$x$ || e'\\';';
                 """)
