@@ -41,8 +41,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * A read-only JDBC result set. It shows the database as of the start of its query and by default stays readable after commit or
- * rollback. A forward-only result set streams its rows; a scrollable one holds them all in memory.
+ * A read-only JDBC result set. It shows the database as of the start of its query and by default stays readable after
+ * commit or rollback. A forward-only result set streams its rows; a scrollable one holds them all in memory.
  *
  * <p>One thread at a time may read it, and any thread may close it.
  */

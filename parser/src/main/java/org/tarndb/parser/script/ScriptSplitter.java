@@ -8,7 +8,10 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.Tokenizer;
 
-/** A splitter that divides a script into statements at semicolons outside strings, quoted identifiers, comments and BEGIN ATOMIC. */
+/**
+ * A splitter that divides a script into statements at semicolons outside strings, quoted identifiers, comments and
+ * BEGIN ATOMIC.
+ */
 public final class ScriptSplitter {
 
     private final String script;

@@ -208,7 +208,7 @@ public final class Coercer {
         called.add(routine);
     }
 
-    /** Returns the stored routine that the name instance of a bound call denotes, or null if it is built in. */
+    /** Returns the routine of a bound call, or null for a built-in function. Names are compared by identity. */
     public @Nullable RoutineDef routineOf(QualifiedName name) {
         return routines.get(name);
     }

@@ -38,7 +38,10 @@ public final class PrivilegeCollector {
         }
     }
 
-    /** Records the name of a system view, type or function, as a test that it denotes the same built-in object in a catalog. */
+    /**
+     * Records the name of a system view, type or function, as a test that it denotes the same built-in object in a
+     * catalog.
+     */
     public void addBuiltIn(Predicate<Catalog> resolves) {
         builtIns.add(resolves);
     }

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A session with the semantics of PostgreSQL's query protocol: named statements, portals, implicit transactions, and transaction blocks that fail as a whole. See "Message Flow" in the PostgreSQL manual.
+ * A session with the semantics of PostgreSQL's query protocol: named statements, portals, implicit transactions, and
+ * transaction blocks that fail as a whole. See "Message Flow" in the PostgreSQL manual.
  *
  * <p>The caller must pass every error to {@link #abort}. The empty name denotes the unnamed statement or portal. Not thread-safe, except for {@link #cancel}.
  */
@@ -51,7 +52,10 @@ public interface RemoteSession extends AutoCloseable {
     /** Removes a statement if it exists. */
     void closeStatement(String name);
 
-    /** Creates a portal, which lasts until the transaction ends. {@code binaryColumns} selects the columns that are sent in binary format. */
+    /**
+     * Creates a portal, which lasts until the transaction ends. {@code binaryColumns} selects the columns that are sent
+     * in binary format.
+     */
     Portal bind(String name, NamedStatement statement, Parameters parameters, IntPredicate binaryColumns);
 
     /** Finds a portal or a declared cursor. */
@@ -61,7 +65,8 @@ public interface RemoteSession extends AutoCloseable {
     void closePortal(String name);
 
     /**
-     * Starts or resumes a portal, after which the caller reads its rows. Outside a transaction block, the statement joins the implicit transaction that {@link #sync} commits.
+     * Starts or resumes a portal, after which the caller reads its rows. Outside a transaction block, the statement
+     * joins the implicit transaction that {@link #sync} commits.
      *
      * @param last whether {@link #sync} follows immediately, so that a lone statement may commit at once
      * @param partial whether the caller may stop before the last row, so that rows are locked as they are read

@@ -69,7 +69,9 @@ public interface Session extends AutoCloseable {
     /** Sets the listener for the notices and warnings that pass {@code client_min_messages}. */
     void setNoticeListener(Consumer<Notice> listener);
 
-    /** Declares that the caller reads at most this many rows of a result, or all for 0. Later rows have no side effects. */
+    /**
+     * Declares that the caller reads at most this many rows of a result, or all for 0. Later rows have no side effects.
+     */
     void setMaxRows(long maxRows);
 
     /** Sets the stream that COPY FROM STDIN reads, or removes it. The stream is never closed. */

@@ -92,7 +92,10 @@ public final class Coercions {
         return assignable ? Context.ASSIGNMENT : Context.EXPLICIT;
     }
 
-    /** Returns STABLE if a conversion uses the session time zone or the text of a user-defined type, otherwise IMMUTABLE. */
+    /**
+     * Returns STABLE if a conversion uses the session time zone or the text of a user-defined type, otherwise
+     * IMMUTABLE.
+     */
     public static Volatility volatility(SqlType from, SqlType to) {
         boolean usesLabels =
                 (from.baseType().kind() == TypeKind.ENUM) != (to.baseType().kind() == TypeKind.ENUM);

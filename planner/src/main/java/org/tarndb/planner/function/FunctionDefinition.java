@@ -91,7 +91,7 @@ public final class FunctionDefinition implements Function {
         return routine;
     }
 
-    /** The statements of a stored function report their own side effects. */
+    /** Returns false for a stored function, whose statements report their own side effects. */
     @Override
     public boolean hasSideEffects() {
         return routine == null && Function.super.hasSideEffects();

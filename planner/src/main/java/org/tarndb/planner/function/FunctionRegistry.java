@@ -141,7 +141,10 @@ public final class FunctionRegistry {
         return false;
     }
 
-    /** Returns the overloads in the first library that has a name. They include all kinds, so later libraries need not be loaded. */
+    /**
+     * Returns the overloads in the first library that has a name. They include all kinds, so later libraries need not
+     * be loaded.
+     */
     private List<FunctionDefinition> firstOverloads(String name) {
         for (Index index : builtIn) {
             List<FunctionDefinition> overloads = index.find(name);

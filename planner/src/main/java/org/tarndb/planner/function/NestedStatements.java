@@ -14,7 +14,8 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The means by which a running statement executes others, as a function or a DO block does. They share its transaction, cancellation and timeout. Must be used on the session's thread.
+ * The interface through which a function or a DO block executes nested statements. They share its transaction,
+ * cancellation and timeout. Must be used on the session's thread.
  */
 public interface NestedStatements {
     /**

@@ -225,7 +225,10 @@ final class OverloadResolver {
         return targets;
     }
 
-    /** Returns the operand types of a comparison. Scalars are not cast, because a cast would prevent the use of an index. */
+    /**
+     * Returns the operand types of a comparison. Scalars are not cast, because a cast would prevent the use of an
+     * index.
+     */
     private List<SqlType> comparedTypes() {
         SqlType common = Coercions.findCommonType(types);
         if (common == null

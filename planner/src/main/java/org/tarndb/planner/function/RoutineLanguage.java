@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 
-/** A language in which functions and procedures are written. Implementations are stateless. */
+/** A language for functions and procedures. Implementations are stateless. */
 public interface RoutineLanguage {
 
     /** Checks the body of a new routine. Throws SYNTAX_ERROR or another error of the language. */

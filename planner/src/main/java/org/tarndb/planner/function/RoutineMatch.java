@@ -22,7 +22,7 @@ import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** An overload as one call sees it: with the parameters in the order of the arguments, and VARIADIC expanded. */
+/** An overload matched to one call: its parameters are in the order of the arguments, and VARIADIC is expanded. */
 public final class RoutineMatch {
 
     /**

@@ -14,9 +14,14 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** A placeholder for a statement, such as {@code SELECT ? + ?}, that can be planned only when its parameters have values. */
+/**
+ * A placeholder for a statement, such as {@code SELECT ? + ?}, that can be planned only when its parameters have
+ * values.
+ */
 public record UntypedPlan(StatementKind kind, List<SqlType> parameterTypes) implements CommandPlan {
-    /** Returns a placeholder if explicit parameter types might resolve a planning error, and otherwise throws the error. */
+    /**
+     * Returns a placeholder if explicit parameter types might resolve a planning error, and otherwise throws the error.
+     */
     public static UntypedPlan orThrow(ParsedStatement parsed, TarnException error) {
         boolean inferred =
                 parsed.parameterTypes().isEmpty() && parsed.variables() == null && ParameterTyping.isTypeError(error);

@@ -123,7 +123,10 @@ final class DefaultPreparedSql implements PreparedSql {
         return dml ? StatementKind.DML : StatementKind.COMMAND;
     }
 
-    /** Returns the variant for the types of some values. If they are invalid, this statement converts the values instead. */
+    /**
+     * Returns the variant for the types of some values. If they are invalid, this statement converts the values
+     * instead.
+     */
     DefaultPreparedSql forValues(Parameters values, Cancellation cancellation) {
         List<@Nullable SqlType> types = ParameterTyping.typesOf(parameterTypes(), values);
         if (retyped == null || !retypedFor.equals(types)) {

@@ -37,7 +37,7 @@ import org.tarndb.storage.type.Casts;
 import org.tarndb.txn.statement.StackDepth;
 
 /**
- * The part of a session that calls stored routines. It keeps their compiled bodies, and does what is the same in every
+ * The part of a session that calls stored routines. It keeps their compiled bodies, and handles the parts common to every
  * language: privileges, settings, the depth limit and the checks of domains. Not thread-safe.
  */
 final class RoutineCalls {

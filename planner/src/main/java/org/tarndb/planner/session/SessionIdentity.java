@@ -28,7 +28,7 @@ final class SessionIdentity {
     private UserDef sessionUser = UserDef.BUILT_IN;
     private @Nullable UserDef role;
 
-    /** The owner of the innermost running SECURITY DEFINER routine, or null. */
+    /** The user of the innermost {@link #runAs}, such as the owner of a SECURITY DEFINER routine, or null. */
     private @Nullable UserDef definer;
 
     SessionIdentity(DefaultSession session) {

@@ -12,7 +12,10 @@ import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The named statements and portals of a session, which SQL and the protocol share. An unnamed one replaces its predecessor. Not thread-safe. */
+/**
+ * The named statements and portals of a session, which SQL and the protocol share. An unnamed one replaces its
+ * predecessor. Not thread-safe.
+ */
 final class SessionObjects {
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
     private static final long ENTRY_BYTES = 1024;

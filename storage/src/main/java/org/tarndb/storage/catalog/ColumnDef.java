@@ -58,7 +58,10 @@ public record ColumnDef(
                 : columns.stream().map(replacement).toList();
     }
 
-    /** Returns the column with the catalog's version of its user-defined type, or this instance if the type is already current. */
+    /**
+     * Returns the column with the catalog's version of its user-defined type, or this instance if the type is already
+     * current.
+     */
     @SuppressWarnings("ReferenceEquality") // The versions of a user-defined type are equal.
     public ColumnDef refresh(Catalog catalog) {
         SqlType current = TypeDef.refresh(type, catalog);

@@ -553,8 +553,8 @@ public final class TableDef implements SchemaObject {
     }
 
     /**
-     * Returns whether another version of this table has the same name, row format, columns, primary key, checks and triggers.
-     * These are the properties that cannot change while another transaction writes to the table (I9).
+     * Returns whether another version of this table has the same name, row format, columns, primary key, checks and
+     * triggers. These are the properties that cannot change while another transaction writes to the table (I9).
      */
     public boolean hasSameDefinition(TableDef other) {
         return this == other

@@ -66,7 +66,8 @@ public final class RowLayout implements RowReader {
 
     /**
      * Returns a copy of a row without attachments that ends with the transaction ID and the number of its statement.
-     * Like PostgreSQL's {@code xmin} and {@code cmin}, the stamp distinguishes versions of a row that have the same values.
+     * Like PostgreSQL's {@code xmin} and {@code cmin}, the stamp distinguishes versions of a row that have the same
+     * values.
      */
     public byte[] stamp(byte[] row, long epoch, long number, long statement) {
         int end = valuesEnd(row);

@@ -236,7 +236,7 @@ public final class NotificationQueue {
             }
         }
 
-        /** Leaves all channels for good, and discards the unread notifications. */
+        /** Leaves all channels permanently, and discards the unread notifications. */
         public void close() {
             synchronized (NotificationQueue.this) {
                 closed = true;

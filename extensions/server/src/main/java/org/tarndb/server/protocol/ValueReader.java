@@ -25,7 +25,10 @@ public final class ValueReader {
 
     private ValueReader() {}
 
-    /** Returns the type in which to read a parameter. Enum labels stay text, because only the plan knows the current ones. */
+    /**
+     * Returns the type in which to read a parameter. Enum labels stay text, because only the plan knows the current
+     * ones.
+     */
     public static SqlType transferType(SqlType type) {
         if (type.baseType().kind() != TypeKind.ENUM) {
             return type;

@@ -6,7 +6,10 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
 
-/** {@code CREATE [OR REPLACE] [TEMPORARY] VIEW name [(columns)] [WITH (options)] AS query}. WITH CHECK OPTION is one of the options. */
+/**
+ * {@code CREATE [OR REPLACE] [TEMPORARY] VIEW name [(columns)] [WITH (options)] AS query}. WITH CHECK OPTION is one of
+ * the options.
+ */
 public record CreateView(
         QualifiedName name,
         boolean orReplace,

@@ -170,7 +170,10 @@ public final class QueryCompilation implements QueryPlanner {
                 List.of());
     }
 
-    /** Plans a data-modifying statement in WITH. Subplans are listed in dependency order, which is the order of the changes. */
+    /**
+     * Plans a data-modifying statement in WITH. Subplans are listed in dependency order, which is the order of the
+     * changes.
+     */
     AnalyzedQuery modify(DmlStatement statement, Environment inner) {
         Environment outer = environment;
         environment = inner;

@@ -201,7 +201,10 @@ public final class SimpleSelectPlanner {
                 .orElse(null);
     }
 
-    /** Returns whether a constant condition may have to be tested before the bounds, as in {@code ? <> 0 AND id = 9 / ?}. */
+    /**
+     * Returns whether a constant condition may have to be tested before the bounds, as in {@code ? <> 0 AND id = 9 /
+     * ?}.
+     */
     private static boolean mayProtectBounds(KeyAccess access) {
         return !access.residual().stream().allMatch(Exprs::usesColumns)
                 && !access.bounds().stream()

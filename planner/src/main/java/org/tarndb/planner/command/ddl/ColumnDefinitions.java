@@ -127,7 +127,7 @@ final class ColumnDefinitions {
         return typed;
     }
 
-    /** Returns whether a view or type needs an object in order to exist, so that a dump could not create it first. */
+    /** Returns whether a view or type depends on an object, directly or not. A dump could not create it first. */
     private boolean reads(List<ObjectAddress> addresses, SchemaObject object, Set<Long> visited) {
         return addresses.stream()
                 .flatMap(address -> Stream.ofNullable(ddl.catalog().object(address.id())))

@@ -374,7 +374,7 @@ public record CreateRoutinePlan(
                     : stored;
         }
 
-        /** The statement may assign columns by position, so it depends on all of them. */
+        /** Records a dependency on all columns, because the statement may assign them by position. */
         @Override
         public QualifiedName target(QualifiedName name) {
             SchemaObject table = names.requireRelation(name);

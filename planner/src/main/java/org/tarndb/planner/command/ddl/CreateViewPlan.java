@@ -41,8 +41,8 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * The plan for CREATE VIEW, and the definition of materialized views. The query is stored with qualified object names and with each {@code *} expanded, so that
- * neither the search path nor a new column changes its meaning.
+ * The plan for CREATE VIEW, and the definition of materialized views. The query is stored with qualified object names
+ * and with each {@code *} expanded, so that neither the search path nor a new column changes its meaning.
  *
  * @param planners creates a query planner for the catalog that is current at execution time
  */

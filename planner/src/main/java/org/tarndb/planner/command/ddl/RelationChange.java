@@ -43,7 +43,7 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
                 table.position());
     }
 
-    /** The target of a statement in a routine has no column aliases, so only some changes keep its meaning. */
+    /** Renames the target of a routine's statement. It has no column aliases, so most changes are rejected. */
     @Override
     public QualifiedName target(QualifiedName name) {
         if (!name.texts().equals(ObjectReferences.qualified(before.name()).texts())) {

@@ -69,7 +69,10 @@ record Renames(DdlContext ddl) {
         updateViews(relation);
     }
 
-    /** Rewrites the views and unquoted routine bodies on a relation so that they keep their meaning after its name or columns have changed. */
+    /**
+     * Rewrites the views and unquoted routine bodies on a relation so that they keep their meaning after its name or
+     * columns have changed.
+     */
     void updateViews(SchemaObject before) {
         for (SchemaObject view : viewsUsing(ObjectAddress.of(before))) {
             ddl.schema().lock(view);

@@ -35,7 +35,7 @@ import org.tarndb.txn.schema.SchemaEditor;
  * ALTER TABLE must inspect and rewrite them.
  */
 final class StoredExpressions {
-    /** The value that stands for the column of a trigger's condition. */
+    /** The column ordinal that marks an expression as the condition of a trigger. */
     private static final int TRIGGER_CONDITION = -2;
 
     private StoredExpressions() {}

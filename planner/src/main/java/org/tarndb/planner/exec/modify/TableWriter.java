@@ -39,7 +39,7 @@ public final class TableWriter {
     private final TableModify plan;
     private final TableDef table;
 
-    /** The view whose INSTEAD OF triggers receive the rows, for which {@link #table} only stands, or null. */
+    /** The view whose INSTEAD OF triggers receive the rows, or null. {@link #table} is then its stand-in. */
     private final @Nullable ViewDef view;
 
     private final RowWriter rows;

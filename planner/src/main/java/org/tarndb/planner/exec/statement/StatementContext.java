@@ -175,7 +175,9 @@ public final class StatementContext implements PooledContext, VersionResolver {
         return host.nesting.apply(this);
     }
 
-    /** Returns the data that the statement reads, which its read-only nested statements share, or null if it reads none. */
+    /**
+     * Returns the data that the statement reads, which its read-only nested statements share, or null if it reads none.
+     */
     public @Nullable ReadView view() {
         return view;
     }
