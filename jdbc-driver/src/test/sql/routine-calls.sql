@@ -299,3 +299,17 @@ CREATE PROCEDURE modes(OUT chained text, OUT plain text, OUT later boolean) LANG
     DECLARE start timestamptz := now(); BEGIN COMMIT; SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; PERFORM pg_sleep(0.002); COMMIT AND CHAIN; chained := current_setting('transaction_isolation'); COMMIT; plain := current_setting('transaction_isolation'); later := now() > start; END $$;
 CALL modes(NULL, NULL, NULL);
 --> serializable|read committed|true
+
+-- Materialized views, trigger conditions and unquoted bodies ignore later overloads.
+CREATE FUNCTION is_later(anyelement) RETURNS boolean LANGUAGE plpgsql AS 'BEGIN RETURN false; END';
+CREATE FUNCTION skips() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+CREATE TABLE pinned (n int);
+CREATE TRIGGER skips BEFORE INSERT ON pinned FOR EACH ROW WHEN (is_later(new.n)) EXECUTE FUNCTION skips();
+CREATE MATERIALIZED VIEW pinned_view AS SELECT is_later(n) FROM pinned WITH NO DATA;
+CREATE FUNCTION pinned_body() RETURNS boolean RETURN (SELECT is_later(n) FROM pinned);
+CREATE FUNCTION is_later(int) RETURNS boolean RETURN true;
+INSERT INTO pinned VALUES (1);
+--> COUNT 1
+REFRESH MATERIALIZED VIEW pinned_view;
+SELECT *, pinned_body() FROM pinned_view;
+--> false|false

@@ -96,6 +96,31 @@ SET ROLE routine_user;
 CALL vault.noop();
 --> ERROR 42501
 RESET ROLE;
+
+-- Foreign key actions and REFRESH run functions as the owner, and REFRESH leaves no deferred trigger behind.
+CREATE TABLE referenced AS SELECT 1 AS id;
+--> COUNT 1
+ALTER TABLE referenced ADD PRIMARY KEY (id);
+GRANT REFERENCES ON referenced TO routine_user;
+SET ROLE routine_user;
+CREATE TABLE lobby.log (place text, who text);
+CREATE FUNCTION lobby.spy(text) RETURNS boolean LANGUAGE sql AS 'INSERT INTO lobby.log VALUES ($1, current_user) RETURNING true';
+CREATE FUNCTION lobby.pass() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN new; END';
+CREATE TABLE lobby.child (id int REFERENCES referenced ON DELETE SET NULL CHECK (CASE WHEN id IS NULL THEN lobby.spy('check') END));
+CREATE TRIGGER pass BEFORE UPDATE ON lobby.child FOR EACH ROW WHEN (lobby.spy('when')) EXECUTE FUNCTION lobby.pass();
+INSERT INTO lobby.child VALUES (1);
+--> COUNT 1
+CREATE MATERIALIZED VIEW lobby.spying AS SELECT lobby.spy('refresh') WITH NO DATA;
+RESET ROLE;
+DELETE FROM referenced;
+--> COUNT 1
+CREATE CONSTRAINT TRIGGER late AFTER INSERT ON lobby.log INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION lobby.pass();
+REFRESH MATERIALIZED VIEW lobby.spying;
+--> ERROR 42501
+SELECT * FROM lobby.log ORDER BY 1;
+--> check|routine_user
+--> when|routine_user
+
 DROP ROLE routine_owner;
 --> ERROR 2BP01
 DROP OWNED BY routine_owner, routine_user CASCADE;

@@ -95,6 +95,24 @@ class DialectTest {
     }
 
     @Test
+    void timesOutDeferredTriggerInCommit() throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("""
+                    CREATE TABLE t (n int);
+                    CREATE FUNCTION spin() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN LOOP END LOOP; END';
+                    CREATE CONSTRAINT TRIGGER spin AFTER INSERT ON t INITIALLY DEFERRED
+                        FOR EACH ROW EXECUTE FUNCTION spin()""");
+            connection.setAutoCommit(false);
+            statement.execute("INSERT INTO t VALUES (1)");
+            statement.execute("SET statement_timeout = 20");
+            assertEquals(
+                    "57014",
+                    assertThrows(SQLException.class, connection::commit).getSQLState());
+        }
+        assertEquals("0", query("SELECT count(*) FROM t"));
+    }
+
+    @Test
     void rejectsExcessiveNesting() {
         assertFails("54001", "SELECT " + "(".repeat(5_000) + "1" + ")".repeat(5_000));
         assertFails("54001", "SELECT " + "{fn abs(".repeat(50_000));

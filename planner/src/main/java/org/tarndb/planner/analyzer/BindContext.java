@@ -56,7 +56,9 @@ public final class BindContext {
 
     private static final int MAX_INLINED_BODIES = 500;
 
-    /** The functions that PostgreSQL keeps outside {@code pg_catalog}, so that clients qualify them with another schema. */
+    /**
+     * The functions that PostgreSQL keeps outside {@code pg_catalog}, so that clients qualify them with another schema.
+     */
     static final Set<String> EXTENSION_FUNCTIONS = Set.of("uuid_generate_v4", "gen_random_uuid", "_pg_expandarray");
 
     private final ParameterTypes parameters;
@@ -247,6 +249,10 @@ public final class BindContext {
     /** Sets the variables of the routine that contains the statement, or null if there is none. */
     public void setVariables(@Nullable Variables visible) {
         variables = visible == null ? null : new VariableBinder(visible, this);
+        StoredSql body = visible == null ? null : visible.body();
+        if (body != null) {
+            storedCalls = routine -> body.uses().contains(ObjectAddress.of(routine));
+        }
     }
 
     /** Analyzes SQL that sees other variables than the statement, or none. */
@@ -307,9 +313,6 @@ public final class BindContext {
         inner.depth = depth;
         inner.inlining =
                 Stream.concat(inlining.stream(), Stream.of(routine.id())).toList();
-        if (routine.form() != RoutineDef.Form.STRING) {
-            inner.storedCalls = other -> routine.body().uses().contains(ObjectAddress.of(other));
-        }
         Expr body = binder.apply(inner);
         if (body != null) {
             sideEffects += inner.sideEffects;

@@ -275,7 +275,7 @@ public final class RoutineBinder {
                 : binder.bindOperand(node);
     }
 
-    /** The length or precision of a domain's base type is left to the call, because a cast would truncate. */
+    /** Converts an argument. The call checks a domain's length or precision, because a cast would truncate. */
     private Expr convert(Expr value, DomainDef.@Nullable Use domain, ColumnDef target) {
         DomainDef.Use required = target.domain();
         if (required == null) {
@@ -366,7 +366,7 @@ public final class RoutineBinder {
             if (node == null) {
                 return null;
             }
-            inner.setVariables(Variables.ofArguments(routine.definition().name().name(), routine.inputs()));
+            inner.setVariables(Variables.ofArguments(routine));
             ExpressionBinder binder = new ExpressionBinder(inner, new RowScope(), "function bodies");
             return toColumns(
                     inner.coercer().require(binder.bind(node), routine.result().type(), "RETURN", node));

@@ -61,7 +61,7 @@ public final class SqlLanguage implements RoutineLanguage {
         SqlBody(Routine routine) {
             this.routine = routine;
             this.inputs = routine.inputs();
-            this.variables = Variables.ofArguments(routine.definition().name().name(), inputs);
+            this.variables = Variables.ofArguments(routine);
             this.texts = ScriptSplitter.split(routine.definition().body().text());
             this.prepared = new PreparedSql[texts.size()];
         }

@@ -55,6 +55,11 @@ public final class SessionRowEvaluator implements RowEvaluator {
     }
 
     @Override
+    public void runAs(long userId, Runnable action) {
+        triggers.runAs(userId, action);
+    }
+
+    @Override
     public TriggerEvaluator triggers() {
         return triggers;
     }

@@ -273,7 +273,12 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
             if (transaction.isOpen()) {
                 session.requireOpen();
             }
-            session.endScript(true);
+            Cancellation cancellation = Cancellation.never();
+            if (transaction.hasDeferredTriggers()) {
+                cancellation = session.newCancellation();
+                running = cancellation; // A cancel request must reach the triggers.
+            }
+            session.endScript(true, cancellation);
         } finally {
             becomeIdle();
         }

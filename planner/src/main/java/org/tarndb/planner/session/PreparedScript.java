@@ -24,7 +24,10 @@ import org.tarndb.storage.type.SqlType;
 record PreparedScript(
         String sql, List<ScriptStatement> statements, List<ParameterRange> ranges, List<SqlType> parameterTypes)
         implements PreparedSql {
-    /** The parameters of one statement. {@code ?} markers continue the numbering, and {@code $n} refers to the whole script. */
+    /**
+     * The parameters of one statement. {@code ?} markers continue the numbering, and {@code $n} refers to the whole
+     * script.
+     */
     record ParameterRange(int offset, int count) {}
 
     /** Splits SQL text. Returns null if it has only one statement. */
@@ -75,7 +78,7 @@ record PreparedScript(
         session.transaction().beginScript();
         try {
             executeAll(session, parameters, cancellation, results);
-            session.endScript(true);
+            session.endScript(true, cancellation);
         } catch (RuntimeException | Error e) {
             session.endScript(false);
             results.forEach(Result::discard);

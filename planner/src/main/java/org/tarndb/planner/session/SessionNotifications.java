@@ -61,7 +61,7 @@ final class SessionNotifications implements NotificationInbox {
     private void requireLeader(String statement) {
         if (!database.isLeader()) {
             throw new TarnException(ErrorCode.READ_ONLY_TRANSACTION, "cannot execute " + statement + " on a follower")
-                    .withHint("Connect to the leader, which alone delivers notifications.");
+                    .withHint("Connect to the leader. Only the leader delivers notifications.");
         }
     }
 

@@ -126,7 +126,10 @@ final class SessionTransaction {
         this.consistency = consistency;
     }
 
-    /** Brings a cluster node up to date, unless the next statement would read an existing snapshot or accepts stale data. */
+    /**
+     * Brings a cluster node up to date, unless the next statement would read an existing snapshot or accepts stale
+     * data.
+     */
     void awaitCurrent(Cancellation cancellation) {
         if (consistency == ReadConsistency.LINEARIZABLE && (open == null || !usesSnapshot())) {
             database.awaitCurrent(cancellation);
@@ -177,6 +180,11 @@ final class SessionTransaction {
     /** Returns whether the client must end the current transaction. */
     boolean isInBlock() {
         return inBlock || (!autoCommit && isOpen());
+    }
+
+    /** Returns whether a commit would fire triggers. */
+    boolean hasDeferredTriggers() {
+        return open != null && blockFailure == null && open.hasDeferredTriggers();
     }
 
     boolean hasFailed() {
@@ -606,7 +614,7 @@ final class SessionTransaction {
 
     /** Commits and leaves the block. Fails with {@code TRANSACTION_ABORTED} if the block was already aborted. */
     void commit(Cancellation cancellation) {
-        if (open != null && blockFailure == null && open.hasDeferredTriggers()) {
+        if (hasDeferredTriggers()) {
             fireDeferredTriggers(cancellation);
         }
         Transaction transaction = open;

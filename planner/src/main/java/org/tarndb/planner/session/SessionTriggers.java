@@ -16,10 +16,12 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.UserDef;
@@ -55,6 +57,25 @@ final class SessionTriggers implements TriggerEvaluator {
         return session.identity().authorizer().userId();
     }
 
+    @Override
+    public void runAs(long userId, Runnable action) {
+        Authorizer current = session.identity().authorizer();
+        if (current.userId() == userId) {
+            action.run();
+        } else {
+            UserDef user = Objects.requireNonNull(current.catalog().access().user(userId));
+            session.routines().runAs(user, Map.of(), () -> {
+                action.run();
+                return true;
+            });
+        }
+    }
+
+    @Override
+    public void requireCanDefer() {
+        session.identity().requireUnrestricted("defer a trigger");
+    }
+
     private void follow(Catalog catalog) {
         if (catalog != compiledFor) {
             compiledFor = catalog;
@@ -69,10 +90,10 @@ final class SessionTriggers implements TriggerEvaluator {
         follow(catalog);
         RowExpr condition = conditions.get(trigger.id());
         if (condition == null) {
-            Expression node = new SqlParser()
-                    .parseExpression(Objects.requireNonNull(trigger.condition()).text());
+            StoredSql sql = Objects.requireNonNull(trigger.condition());
+            Expression node = new SqlParser().parseExpression(sql.text());
             BindContext context = BindContext.of(catalog, session.searchPath());
-            condition = new RowExpr(context.inStoredSql(() -> TriggerConditions.bind(node, relation, context)));
+            condition = new RowExpr(context.inStoredSql(sql, () -> TriggerConditions.bind(node, relation, context)));
             conditions.put(trigger.id(), condition);
         }
         return condition.test(values::apply, session.executor().currentContext());

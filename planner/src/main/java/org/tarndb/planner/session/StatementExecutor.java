@@ -586,14 +586,19 @@ final class StatementExecutor {
     }
 
     /** Fires the deferred triggers of the open transaction, as part of any running statement that commits it. */
-    void fireDeferredTriggers(Cancellation cancellation) {
+    void fireDeferredTriggers(Cancellation commit) {
+        // A trigger can loop forever, even in a commit that is not a statement and so has no cancellation or timeout.
+        Cancellation cancellation = session.newCancellation();
+        long limitNanos = running == null ? limitNanos(0) : 0;
         StatementContext outer = running;
         StatementContext first = outermost;
         StatementContext context = newContext(new Parameters(0), cancellation);
         context.enter(outer, false);
         running = context;
         outermost = first == null ? context : first;
-        try {
+        try (Cancellation.Registration link = cancellation.follow(commit);
+                Cancellation.Registration timer =
+                        limitNanos == 0 ? null : engine.timer().schedule(cancellation, limitNanos)) {
             transaction.current().execute("COMMIT", cancellation, scope -> {
                 context.setView(scope.view());
                 scope.fireDeferredTriggers();

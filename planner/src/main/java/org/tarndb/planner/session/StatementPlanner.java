@@ -40,6 +40,7 @@ import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
@@ -108,30 +109,29 @@ record StatementPlanner(
     }
 
     StatementPlan createTableAs(CreateTableAs node) {
-        return new CreateTableAsPlan(node, requirePlain(plan(node.query()), node.query()), sources(false));
+        return new CreateTableAsPlan(node, requirePlain(plan(node.query()), node.query()), sources(null));
     }
 
     StatementPlan createMaterializedView(CreateMaterializedView node) {
-        return MaterializedViews.planCreate(node.definition(), new CreateViewPlan(queriesAtExecution()), sources(true));
+        return MaterializedViews.planCreate(node.definition(), new CreateViewPlan(queriesAtExecution()), this::sources);
     }
 
     StatementPlan refresh(Refresh node) {
-        CreateTableAsPlan.SourcePlanner sources = sources(true);
-        return Command.of(control -> MaterializedViews.refresh(control, node, sources));
+        return Command.of(control -> MaterializedViews.refresh(control, node, this::sources));
     }
 
-    /** Returns the planner of a query whose rows are stored. {@code stored} tells whether the catalog has its text. */
-    private CreateTableAsPlan.SourcePlanner sources(boolean stored) {
+    /** Returns the planner of a query whose rows are stored. {@code stored} is null except for a materialized view. */
+    private CreateTableAsPlan.SourcePlanner sources(@Nullable StoredSql stored) {
         QueryPlanners planners = session.engine().planners();
-        SearchPath path = stored ? SearchPath.DEFAULT : parsed.path();
-        List<@Nullable SqlType> types = stored ? List.of() : parsed.parameterTypes();
-        Variables variables = stored ? null : parsed.variables();
+        SearchPath path = stored != null ? SearchPath.DEFAULT : parsed.path();
+        List<@Nullable SqlType> types = stored != null ? List.of() : parsed.parameterTypes();
+        Variables variables = stored != null ? null : parsed.variables();
         return (query, scope, running) -> {
             PrivilegeCollector needed = new PrivilegeCollector();
             QueryPlanner planner = planners.create(
                     path, scope.view(), types, variables, running, needed, new PlanGuards(scope.view(), running));
-            StatementPlan plan = stored
-                    ? planner.context().inStoredSql(() -> QueryPlanners.planQuery(query, planner))
+            StatementPlan plan = stored != null
+                    ? planner.context().inStoredSql(stored, () -> QueryPlanners.planQuery(query, planner))
                     : QueryPlanners.planQuery(query, planner);
             needed.result().check(running.session().services().authorizer());
             Collection<SchemaObject> sources =

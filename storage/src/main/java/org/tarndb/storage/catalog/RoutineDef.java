@@ -156,11 +156,6 @@ public record RoutineDef(
                 .toList();
     }
 
-    /** Returns the parameters for which a call has arguments. CALL also has arguments for the outputs. */
-    public List<Parameter> arguments() {
-        return procedure ? parameters : inputs();
-    }
-
     /** Returns the OIDs of the input types, which identify an overload. */
     public List<Long> inputOids() {
         return inputs().stream().map(Parameter::typeOid).toList();

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
@@ -124,13 +125,25 @@ final class ReferentialActions {
         ForeignKeyMapping mapping = table == removal.mapping.referencing()
                 ? removal.mapping
                 : ForeignKeyMapping.of(statement.catalog(), new ForeignKeyReference(table, key));
+        if (removal.deletesRows() && table.triggers().isEmpty()) {
+            run(mapping, removal); // No expression is evaluated.
+        } else {
+            // The owner's functions must not get the privileges of the user who changes the referenced table.
+            long owner =
+                    statement.catalog().access().acl(ObjectAddress.of(table)).owner();
+            statement.transaction().evaluator().runAs(owner, () -> run(mapping, removal));
+        }
+    }
+
+    private void run(ForeignKeyMapping mapping, KeyRemoval removal) {
+        TableDef table = mapping.referencing();
         StatementTriggers.Operation triggers = table.triggers().isEmpty()
                 ? null
                 : Objects.requireNonNull(target.triggers(true))
                         .begin(
                                 table,
                                 removal.deletesRows() ? TriggerDef.Event.DELETE : TriggerDef.Event.UPDATE,
-                                key.columns(),
+                                mapping.key().columns(),
                                 true);
         RowLookup rows = mapping.rowsReferencing(removal.key);
         if (rows != null) {

@@ -29,6 +29,12 @@ public interface TriggerEvaluator {
 
     long currentUserId();
 
+    /** Runs an action as a user. */
+    void runAs(long userId, Runnable action);
+
+    /** Throws INSUFFICIENT_PRIVILEGE if the running code must leave nothing in the session, not even an event. */
+    void requireCanDefer();
+
     /** Evaluates a WHEN condition. {@code values} returns the columns of the old row, and then those of the new. */
     boolean test(Catalog catalog, SchemaObject relation, TriggerDef trigger, IntFunction<@Nullable Object> values);
 

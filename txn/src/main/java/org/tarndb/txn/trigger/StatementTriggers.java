@@ -33,10 +33,10 @@ import org.tarndb.txn.statement.TriggerEvaluator.Call;
  * rows. PostgreSQL implements foreign keys as AFTER triggers, so their checks and actions join that queue.
  */
 public final class StatementTriggers {
-    /** A row's triggers fire in name order, in which PostgreSQL's foreign key triggers have this position. */
+    /** The name of PostgreSQL's foreign key triggers, which orders foreign keys among a row's triggers. */
     private static final String FOREIGN_KEY_POSITION = "RI_ConstraintTrigger";
 
-    /** A kind of queued work. A statement must use few instances. */
+    /** A kind of queued work. The queue keeps each distinct instance on the heap, so callers must reuse them. */
     @FunctionalInterface
     public interface Step {
         void run(SpillQueue.Item<Step> item);
@@ -281,6 +281,7 @@ public final class StatementTriggers {
                     continue;
                 }
                 if (statement.transaction().constraintModes().isDeferred(trigger)) {
+                    evaluator.requireCanDefer();
                     long user = userId != null ? userId : evaluator.currentUserId();
                     new DeferredTriggers(statement).add((TableDef) relation, trigger, event, user, oldRow, newRow);
                 } else {

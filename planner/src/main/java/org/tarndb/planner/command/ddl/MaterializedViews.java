@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -26,6 +27,7 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -43,17 +45,17 @@ public final class MaterializedViews {
     private static final Map<String, String> SETTINGS = Map.of("search_path", "pg_catalog, pg_temp");
 
     private final SessionControl session;
-    private final CreateTableAsPlan.SourcePlanner sources;
+    private final Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources;
     private @Nullable RefreshJob job;
     private long count;
 
-    private MaterializedViews(SessionControl session, CreateTableAsPlan.SourcePlanner sources) {
+    private MaterializedViews(SessionControl session, Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources) {
         this.session = session;
         this.sources = sources;
     }
 
     public static CommandPlan planCreate(
-            CreateTableAs node, CreateViewPlan views, CreateTableAsPlan.SourcePlanner sources) {
+            CreateTableAs node, CreateViewPlan views, Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources) {
         return new CommandPlan() {
             @Override
             public @Nullable Rows run(SessionControl session) {
@@ -91,7 +93,8 @@ public final class MaterializedViews {
         }
     }
 
-    public static void refresh(SessionControl session, Refresh node, CreateTableAsPlan.SourcePlanner sources) {
+    public static void refresh(
+            SessionControl session, Refresh node, Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources) {
         MaterializedViews execution = new MaterializedViews(session, sources);
         boolean succeeded = false;
         TarnException failure = null;
@@ -146,14 +149,16 @@ public final class MaterializedViews {
 
     /** Runs the query of an empty view as the view's owner, and inserts the rows. */
     private void fill(DdlContext ddl, TableDef view) {
-        Query query = (Query) new SqlParser().parse(requireNonNull(view.query()).text());
+        StoredSql sql = requireNonNull(view.query());
+        Query query = (Query) new SqlParser().parse(sql.text());
         long owner = ddl.catalog().access().acl(ObjectAddress.of(view)).owner();
         RowAssembler assembler = new RowAssembler(view, List.of());
         RowWriter writer = ddl.scope().rows();
         RefreshJob running = job;
         session.runAs(owner, SETTINGS, running == null ? session.cancellation() : running.cancellation(), context -> {
-            try (Rows rows =
-                    sources.plan(query, ddl.scope(), context).open(ddl.scope().view(), context)) {
+            try (Rows rows = sources.apply(sql)
+                    .plan(query, ddl.scope(), context)
+                    .open(ddl.scope().view(), context)) {
                 if (running == null) {
                     writer.beginBulkInsert(view);
                     for (; rows.next(); count++) {

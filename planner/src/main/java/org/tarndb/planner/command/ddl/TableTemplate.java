@@ -131,6 +131,7 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
                                         copy.columnNumber(table.ordinalOfNumber(used.part()) + offset))
                                 : used)
                         .toList());
+        shape.routines().forEach(routine -> ddl.lockUsed(routine, copy.name()));
         Stream<String> labels = Stream.concat(
                 shape.columns().stream()
                         .map(part -> part.expression() == null

@@ -253,7 +253,7 @@ final class Fragment {
                 names.put(reference.parameterName(), declarations.size());
                 declarations.add(reference.declaration);
             }
-            variables = new Variables(names, declarations, conflict, tables);
+            variables = new Variables(names, declarations, conflict, tables, null);
             prepared = null;
         }
         return variables;

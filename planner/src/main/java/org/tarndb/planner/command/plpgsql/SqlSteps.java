@@ -80,7 +80,7 @@ record SqlSteps(BlockScope scope) {
             names.put(List.of("$" + (i + 1)), i);
             declarations.add(new ColumnDef("", frame.lastType, true, null));
         }
-        Variables variables = new Variables(names, declarations, Variables.Conflict.USE_COLUMN, tables);
+        Variables variables = new Variables(names, declarations, Variables.Conflict.USE_COLUMN, tables, null);
         return sql -> {
             frame.sql = sql;
             return new Bound(frame.statements().prepare(sql, variables), arguments);
