@@ -123,6 +123,10 @@ SELECT x, d, string_to_array(x, d), string_to_array(x, d, '') FROM (VALUES ('a,,
 --> a,,b,|,,|{a,"b,"}|{a,"b,"}
 --> a,,b,|,|{a,"",b,""}|{a,NULL,b,NULL}
 --> a,,b,|NULL|{a,",",",",b,","}|{a,",",",",b,","}
+-- Without parentheses, a second subscript names a second dimension.
+CREATE VIEW nested AS SELECT j[1][0] AS dimension, (j[1])[0] AS item, i[1][1] FROM (SELECT ARRAY['[5]'::jsonb] AS j, ARRAY[1] AS i) s;
+SELECT * FROM nested;
+--> NULL|5|NULL
 CREATE UNIQUE INDEX first_element ON t ((a[1]));
 INSERT INTO t VALUES (5, '{7,8}', NULL);
 --> ERROR 23505

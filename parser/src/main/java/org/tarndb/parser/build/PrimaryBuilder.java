@@ -56,17 +56,17 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
                     : subscript(
                             result,
                             (SubscriptContext) context.getChild(i),
-                            context.getChild(i - 1) instanceof SubscriptContext
-                                    || context.getChild(i + 1) instanceof SubscriptContext);
+                            context.getChild(i - 1) instanceof SubscriptContext,
+                            context.getChild(i + 1) instanceof SubscriptContext);
         }
         return result;
     }
 
-    private Expression subscript(Expression operand, SubscriptContext context, boolean repeated) {
+    private Expression subscript(Expression operand, SubscriptContext context, boolean chained, boolean continued) {
         if (context.COLON() == null) {
-            return new Subscript(operand, builders.expressions.expression(context.lower), operand.position());
+            return new Subscript(operand, builders.expressions.expression(context.lower), chained, operand.position());
         }
-        if (repeated) {
+        if (chained || continued) {
             throw source.unsupported(context, "a multidimensional array slice");
         }
         return new Slice(

@@ -280,7 +280,10 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitSubscript(Subscript node) {
-        return subscripted(node.operand()).add("[").expression(node.index()).add("]");
+        return (node.chained() ? out.expression(node.operand()) : subscripted(node.operand()))
+                .add("[")
+                .expression(node.index())
+                .add("]");
     }
 
     @Override

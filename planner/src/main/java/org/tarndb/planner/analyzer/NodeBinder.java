@@ -533,14 +533,23 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitSubscript(Subscript node) {
-        Expr operand = subscripted(node.operand());
-        return operand.type().kind() == TypeKind.ARRAY
-                ? withDomain(
-                        node,
-                        "[]",
-                        List.of(node.operand()),
-                        context.call("[]", List.of(operand, index(node.index(), 0))))
-                : context.call("[]", List.of(operand, binder.bindOperand(node.index())));
+        List<Expression> indexes = new ArrayList<>(List.of(node.index()));
+        Subscript first = node;
+        while (first.chained()) {
+            first = (Subscript) first.operand();
+            indexes.add(0, first.index());
+        }
+        Expr operand = subscripted(first.operand());
+        if (operand.type().kind() == TypeKind.JSONB) {
+            for (Expression key : indexes) {
+                operand = context.call("[]", List.of(operand, binder.bindOperand(key)));
+            }
+            return operand;
+        }
+        List<Expr> bound = indexes.stream().map(index -> index(index, 0)).toList();
+        // An array has one dimension, so several subscripts select no element.
+        Expr index = bound.size() == 1 ? bound.get(0) : Literal.ofNull(SqlType.INTEGER);
+        return withDomain(node, "[]", List.of(first.operand()), context.call("[]", List.of(operand, index)));
     }
 
     @Override
