@@ -260,6 +260,9 @@ SELECT first_row();
 ALTER TABLE log ADD COLUMN extra text DEFAULT 'e';
 SELECT first_row();
 --> (1,e)
+CREATE FUNCTION numbered(pair) RETURNS pair LANGUAGE plpgsql AS $$ BEGIN $1.a := $1.a + 1; RETURN $1; END $$;
+SELECT numbered('(1,x)');
+--> (2,x)
 SET statement_timeout = '50ms';
 DO $$ BEGIN LOOP BEGIN LOOP END LOOP; EXCEPTION WHEN others THEN NULL; END; END LOOP; END $$;
 --> ERROR 57014

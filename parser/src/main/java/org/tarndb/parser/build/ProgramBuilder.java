@@ -513,6 +513,10 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
             if (PlTokens.isWord(token) && !(afterDot && name.isEmpty())) {
                 name.add(identifier(token).text());
             }
+            if (token.getType() == TarnLexer.NUMBERED_PARAMETER && !name.isEmpty()) {
+                found.add(List.copyOf(name)); // SQL reads $1.a as a field selection, not as a dotted name.
+                name.clear();
+            }
             afterDot = isDot;
         }
         return List.copyOf(found);
