@@ -138,13 +138,17 @@ class RoutinesTest {
     }
 
     @Test
-    void dumpKeepsOverloadsAndPrivileges() throws SQLException {
+    void dumpKeepsOverloadsCyclesAndPrivileges() throws SQLException {
         run(connection, """
                 CREATE USER u;
                 CREATE FUNCTION width(bigint) RETURNS int IMMUTABLE RETURN 8;
                 CREATE VIEW v AS SELECT width(1);
                 CREATE INDEX ON t (width(id));
                 CREATE FUNCTION width(int) RETURNS int RETURN 4;
+                CREATE FUNCTION down(n int) RETURNS int RETURN 0;
+                CREATE VIEW start AS SELECT down(0) AS n;
+                CREATE OR REPLACE FUNCTION down(n int) RETURNS int
+                    RETURN CASE n WHEN 0 THEN 7 WHEN 1 THEN (TABLE start) ELSE down(n - 1) END;
                 REVOKE ALL ON PROCEDURE add FROM PUBLIC;
                 ALTER FUNCTION divide OWNER TO u""");
         List<String> dump = query(connection, "SHOW CREATE DATABASE");
@@ -158,6 +162,7 @@ class RoutinesTest {
                                     .toList()));
             assertEquals(dump, query(copy, "SHOW CREATE DATABASE"));
             assertEquals(List.of("8"), query(copy, "TABLE v"));
+            assertEquals(List.of("7"), query(copy, "SELECT down(3)"));
             assertEquals(List.of("f"), query(copy, "SELECT has_function_privilege('u', 'add(int, text)', 'execute')"));
         }
     }

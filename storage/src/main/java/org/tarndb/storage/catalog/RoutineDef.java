@@ -209,14 +209,18 @@ public record RoutineDef(
 
     @Override
     public void outline(Outline outline, ObjectGraph others) {
-        ObjectAddress address = ObjectAddress.of(this);
+        outline.depend(ObjectAddress.of(this), Dependency.Type.NORMAL, uses());
+    }
+
+    /** Returns the other objects that the signature and the body use. */
+    public List<ObjectAddress> uses() {
         Set<ObjectAddress> uses = new LinkedHashSet<>(body.uses());
         for (Parameter parameter : parametersAndResult().toList()) {
             uses.addAll(parameter.value.typeAddresses());
             Stream.ofNullable(parameter.value.expression()).map(StoredSql::uses).forEach(uses::addAll);
         }
-        uses.remove(address);
-        outline.depend(address, Dependency.Type.NORMAL, List.copyOf(uses));
+        uses.remove(ObjectAddress.of(this));
+        return List.copyOf(uses);
     }
 
     @Override
@@ -253,6 +257,13 @@ public record RoutineDef(
 
     public RoutineDef withBody(StoredSql newBody) {
         return new RoutineDef(id, name, procedure, parameters, result, returnsSet, language, form, newBody, attributes);
+    }
+
+    /** Returns a copy whose body is an empty string. */
+    public RoutineDef withoutBody() {
+        StoredSql empty = new StoredSql("", List.of());
+        return new RoutineDef(
+                id, name, procedure, parameters, result, returnsSet, language, Form.STRING, empty, attributes);
     }
 
     public RoutineDef withAttributes(Attributes changed) {

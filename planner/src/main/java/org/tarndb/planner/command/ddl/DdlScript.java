@@ -52,6 +52,11 @@ public final class DdlScript {
     /** The parts that have statements of their own, so that their dependencies do not delay their object. */
     private final Set<ObjectAddress> separate = new HashSet<>();
 
+    /** The remaining dependencies of the objects that are first created in an incomplete form, by object ID. */
+    private final Map<Long, List<ObjectAddress>> initialUses = new HashMap<>();
+
+    private final List<String> replacements = new ArrayList<>();
+
     private final Map<Section, List<String>> sections = new EnumMap<>(Section.class);
     private final SortedMap<Long, String> activeKeys = new TreeMap<>();
     private final SortedMap<Long, String> buildingKeys = new TreeMap<>();
@@ -203,11 +208,18 @@ public final class DdlScript {
         triggers.add(statement);
     }
 
+    /** Completes an object after all have been created. Its CREATE statement needs only {@code uses}. */
+    void replaceLater(SchemaObject object, List<ObjectAddress> uses, String statement) {
+        initialUses.put(object.id(), uses);
+        replacements.add(statement);
+    }
+
     private void addContent(Section... included) {
         Set<SchemaObject> visited = new HashSet<>();
         objects.stream()
                 .filter(object -> creates.containsKey(object.id()))
                 .forEach(object -> addCreate(object, visited));
+        statements.addAll(replacements);
         Stream.of(included).forEach(this::addSection);
         statements.addAll(activeKeys.values());
         statements.addAll(triggers);
@@ -221,7 +233,9 @@ public final class DdlScript {
     /** Adds an object after its dependencies. An internal object is created by the object that it belongs to. */
     private void addCreate(SchemaObject object, Set<SchemaObject> visited) {
         if (objects.contains(object) && visited.add(object)) {
+            List<ObjectAddress> initial = initialUses.get(object.id());
             sorted(catalog.dependenciesOf(object).stream()
+                            .filter(edge -> initial == null || initial.contains(edge.referenced()))
                             .filter(edge ->
                                     edge.type() != Dependency.Type.AUTOMATIC && !separate.contains(edge.dependent()))
                             .flatMap(edge -> Stream.ofNullable(

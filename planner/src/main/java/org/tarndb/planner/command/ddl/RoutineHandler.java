@@ -258,9 +258,19 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
 
     @Override
     void dump(RoutineDef routine, DdlScript script) {
-        script.create(
-                routine,
-                PgRoutines.definition(routine, false, RoutineHandler::typeName).strip());
+        if (routine.isAggregate() || !script.mayCloseCycle(routine, routine.body())) {
+            script.create(routine, definition(routine, false));
+            return;
+        }
+        // No order of creation works for a cycle, so the routine starts with an empty body.
+        RoutineDef empty = routine.withoutBody();
+        script.create(routine, definition(empty, false));
+        script.replaceLater(routine, empty.uses(), definition(routine, true));
+    }
+
+    private static String definition(RoutineDef routine, boolean orReplace) {
+        return PgRoutines.definition(routine, orReplace, RoutineHandler::typeName)
+                .strip();
     }
 
     static String typeName(ColumnDef value) {
