@@ -105,7 +105,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
     }
 
     public void createTrigger(CreateTrigger node) {
-        find(node.table())
+        Stream.concat(find(node.table()), Stream.ofNullable(node.referenced()).flatMap(this::find))
                 .filter(object -> object.kind().hasRows())
                 .forEach(table -> user.require(table, Privilege.TRIGGER));
     }
