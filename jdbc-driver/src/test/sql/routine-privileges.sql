@@ -96,6 +96,40 @@ SET ROLE routine_user;
 CALL vault.noop();
 --> ERROR 42501
 RESET ROLE;
+-- The search path of a SECURITY DEFINER function belongs to its owner, however simple the body is.
+CREATE SCHEMA routine_owner AUTHORIZATION routine_owner;
+CREATE SCHEMA routine_user AUTHORIZATION routine_user;
+CREATE FUNCTION routine_owner.allowed() RETURNS boolean RETURN false;
+CREATE FUNCTION routine_user.allowed() RETURNS boolean RETURN true;
+SET ROLE routine_owner;
+CREATE FUNCTION vault.admits() RETURNS boolean LANGUAGE sql SECURITY DEFINER SET search_path = "$user", pg_temp AS 'SELECT allowed()';
+SET ROLE routine_user;
+SELECT vault.admits();
+--> false
+RESET ROLE;
+
+-- A referential action evaluates the expressions of its table as that table's owner.
+CREATE TABLE parent (id int PRIMARY KEY);
+INSERT INTO parent VALUES (1), (2);
+--> COUNT 2
+CREATE TABLE callers (place text, who text);
+GRANT ALL ON parent, callers TO routine_user;
+SET ROLE routine_user;
+CREATE FUNCTION lobby.spy(text) RETURNS int LANGUAGE sql AS 'INSERT INTO public.callers VALUES ($1, current_user) RETURNING 2';
+CREATE FUNCTION lobby.pass() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN new; END';
+CREATE TABLE lobby.child (id int DEFAULT lobby.spy('default') REFERENCES parent ON DELETE SET DEFAULT CHECK (lobby.spy('check') > 0));
+CREATE TRIGGER each_row AFTER UPDATE ON lobby.child FOR EACH ROW WHEN (lobby.spy('row') > 0) EXECUTE FUNCTION lobby.pass();
+CREATE TRIGGER once BEFORE UPDATE ON lobby.child WHEN (lobby.spy('statement') > 0) EXECUTE FUNCTION lobby.pass();
+INSERT INTO lobby.child VALUES (1);
+--> COUNT 1
+RESET ROLE;
+DELETE FROM parent WHERE id = 1;
+--> COUNT 1
+SELECT DISTINCT * FROM callers ORDER BY place;
+--> check|routine_user
+--> default|routine_user
+--> row|routine_user
+--> statement|routine_user
 DROP ROLE routine_owner;
 --> ERROR 2BP01
 DROP OWNED BY routine_owner, routine_user CASCADE;

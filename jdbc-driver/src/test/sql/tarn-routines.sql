@@ -67,3 +67,33 @@ CREATE TABLE poll (a answer);
 CREATE INDEX ON poll (agrees(a));
 ALTER TYPE answer RENAME VALUE 'yes' TO 'no';
 --> ERROR 0A000
+
+-- What one search path has resolved is not reused under another, which may be that of a SECURITY DEFINER function.
+CREATE SCHEMA trusted;
+CREATE SCHEMA hostile;
+CREATE FUNCTION trusted.helper() RETURNS boolean RETURN true;
+CREATE FUNCTION hostile.helper() RETURNS boolean RETURN false;
+SET search_path = hostile, public;
+CREATE FUNCTION public.wrapper() RETURNS boolean LANGUAGE sql AS 'SELECT helper()';
+CREATE DOMAIN public.guarded AS int CHECK (wrapper());
+CREATE FUNCTION public.declares() RETURNS int LANGUAGE plpgsql AS 'DECLARE v guarded := 1; BEGIN RETURN v; END';
+CREATE FUNCTION public.skips() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+CREATE TRIGGER skips BEFORE INSERT ON poll FOR EACH ROW WHEN (wrapper()) EXECUTE FUNCTION skips();
+SELECT declares();
+--> ERROR 23514
+INSERT INTO poll VALUES ('yes');
+--> COUNT 1
+SET search_path = trusted, public;
+SELECT declares();
+--> 1
+INSERT INTO poll VALUES ('yes');
+SELECT count(*) FROM poll;
+--> 1
+RESET search_path;
+
+-- No dump could load a cycle through a materialized view.
+CREATE VIEW seed AS SELECT 1 AS a;
+CREATE MATERIALIZED VIEW grown AS SELECT a FROM seed;
+--> COUNT 1
+CREATE OR REPLACE VIEW seed AS SELECT a FROM grown;
+--> ERROR 42P17

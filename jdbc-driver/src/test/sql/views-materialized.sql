@@ -168,6 +168,14 @@ CREATE OR REPLACE FUNCTION who() RETURNS text LANGUAGE plpgsql AS $$ BEGIN SET s
 REFRESH MATERIALIZED VIEW whose;
 SELECT current_schema, current_setting('lock_timeout') = '3h';
 --> public|false
+-- A deferred trigger would run after the restrictions have ended.
+CREATE TABLE later (a int);
+GRANT INSERT ON later TO PUBLIC;
+CREATE FUNCTION nothing() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RETURN NULL; END $$;
+CREATE CONSTRAINT TRIGGER later AFTER INSERT ON later INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION nothing();
+CREATE OR REPLACE FUNCTION who() RETURNS text LANGUAGE sql AS $$ INSERT INTO public.later VALUES (1) RETURNING '' $$;
+REFRESH MATERIALIZED VIEW whose;
+--> ERROR 42501
 REFRESH MATERIALIZED VIEW d;
 --> ERROR 0A000
 DROP FUNCTION who;
@@ -177,3 +185,14 @@ DROP USER matview_owner, matview_keeper;
 DROP TYPE kind CASCADE;
 SELECT count(*) FROM pg_matviews;
 --> 0
+
+-- During a refresh, the query's functions see the old rows.
+CREATE FUNCTION previous() RETURNS bigint LANGUAGE sql AS 'SELECT 0::bigint';
+DO $$ BEGIN EXECUTE 'EXPLAIN ANALYZE CREATE MATERIALIZED VIEW own AS SELECT g, previous() FROM generate_series(1, 2) g'; END $$;
+CREATE UNIQUE INDEX ON own (g);
+CREATE OR REPLACE FUNCTION previous() RETURNS bigint LANGUAGE sql AS 'SELECT sum(g + previous)::bigint FROM public.own';
+REFRESH MATERIALIZED VIEW own;
+REFRESH MATERIALIZED VIEW CONCURRENTLY own;
+SELECT * FROM own ORDER BY g;
+--> 1|9
+--> 2|9

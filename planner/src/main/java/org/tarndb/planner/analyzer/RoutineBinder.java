@@ -343,6 +343,7 @@ public final class RoutineBinder {
         List<ColumnDef> inputs = routine.inputs();
         if ((!definition.language().equals(RoutineDef.SQL)
                         && definition.volatility() != RoutineDef.Volatility.IMMUTABLE)
+                || definition.attributes().securityDefiner() // Even its names are resolved as its owner.
                 || !Set.of("search_path")
                         .containsAll(definition.attributes().settings().keySet())
                 || definition.returnsVoid()

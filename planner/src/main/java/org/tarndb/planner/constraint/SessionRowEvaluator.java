@@ -60,6 +60,11 @@ public final class SessionRowEvaluator implements RowEvaluator {
     }
 
     @Override
+    public void runAs(Catalog catalog, long userId, Runnable action) {
+        triggers.runAs(catalog, userId, action);
+    }
+
+    @Override
     public ZoneId zone() {
         return context.get().session().zone();
     }

@@ -30,6 +30,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -46,10 +47,16 @@ final class RoutineCalls {
 
     /** @param resultCheck the check of the domains in the result, or null */
     private record Compiled(
-            Body body, List<ColumnDef> inputs, @Nullable RowExpr resultCheck) {}
+            SearchPath path,
+            Body body,
+            List<ColumnDef> inputs,
+            @Nullable RowExpr resultCheck) {}
+
+    /** Compilation resolves names, so one caller's search path must not decide which code runs for another. */
+    private record Key(Routine routine, SearchPath path) {}
 
     private final DefaultSession session;
-    private final Map<Routine, Compiled> byValue = new HashMap<>();
+    private final Map<Key, Compiled> byValue = new HashMap<>();
 
     /** A cheaper index of {@link #byValue}, since a plan passes the same instance for every row. */
     private final Map<Routine, Compiled> byIdentity = new IdentityHashMap<>();
@@ -219,22 +226,24 @@ final class RoutineCalls {
 
     private Compiled compile(Routine routine, EvaluationContext context) {
         Catalog catalog = session.transaction().latestCatalog();
-        if (catalog != cachedFor || byIdentity.size() >= MAX_CACHED) {
+        if (catalog != cachedFor || Math.max(byIdentity.size(), byValue.size()) >= MAX_CACHED) {
             byValue.clear();
             byIdentity.clear();
             cachedFor = catalog;
         }
         Compiled compiled = byIdentity.get(routine);
-        if (compiled == null) {
-            compiled = byValue.get(routine);
+        SearchPath path = session.searchPath();
+        if (compiled == null || !compiled.path.equals(path)) {
+            Key key = new Key(routine, path);
+            compiled = byValue.get(key);
             if (compiled == null) {
-                Expr check =
-                        DomainBinder.checkColumn(routine.result(), 0, BindContext.of(catalog, session.searchPath()));
+                Expr check = DomainBinder.checkColumn(routine.result(), 0, BindContext.of(catalog, path));
                 compiled = new Compiled(
+                        path,
                         language(routine.definition().language()).compile(routine, context),
                         routine.inputs(),
                         check instanceof ColumnRef ? null : new RowExpr(check));
-                byValue.put(routine, compiled);
+                byValue.put(key, compiled);
             }
             byIdentity.put(routine, compiled);
         }

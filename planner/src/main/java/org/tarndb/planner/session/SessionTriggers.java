@@ -55,6 +55,23 @@ final class SessionTriggers implements TriggerEvaluator {
         return session.identity().authorizer().userId();
     }
 
+    @Override
+    public void runAs(Catalog catalog, long userId, Runnable action) {
+        if (userId == currentUserId()) {
+            action.run();
+            return;
+        }
+        session.identity().runAs(Objects.requireNonNull(catalog.access().user(userId)), () -> {
+            action.run();
+            return true;
+        });
+    }
+
+    @Override
+    public void requireMayDefer() {
+        session.identity().requireUnrestricted("fire a deferred trigger");
+    }
+
     private void follow(Catalog catalog) {
         if (catalog != compiledFor) {
             compiledFor = catalog;
@@ -69,9 +86,10 @@ final class SessionTriggers implements TriggerEvaluator {
         follow(catalog);
         RowExpr condition = conditions.get(trigger.id());
         if (condition == null) {
+            // The result outlasts the current user and search path, on which the bodies of functions depend.
             Expression node = new SqlParser()
                     .parseExpression(Objects.requireNonNull(trigger.condition()).text());
-            BindContext context = BindContext.of(catalog, session.searchPath());
+            BindContext context = BindContext.ofStoredSql(catalog).withoutInlining();
             condition = new RowExpr(context.inStoredSql(() -> TriggerConditions.bind(node, relation, context)));
             conditions.put(trigger.id(), condition);
         }

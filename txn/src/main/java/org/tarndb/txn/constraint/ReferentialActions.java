@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
@@ -124,13 +126,25 @@ final class ReferentialActions {
         ForeignKeyMapping mapping = table == removal.mapping.referencing()
                 ? removal.mapping
                 : ForeignKeyMapping.of(statement.catalog(), new ForeignKeyReference(table, key));
+        if (removal.deletesRows() && table.triggers().isEmpty()) {
+            run(mapping, removal);
+            return;
+        }
+        // The functions in the table's checks, defaults and conditions must not gain the current user's privileges.
+        Catalog catalog = statement.catalog();
+        long owner = catalog.access().acl(ObjectAddress.of(table)).owner();
+        statement.transaction().evaluator().runAs(catalog, owner, () -> run(mapping, removal));
+    }
+
+    private void run(ForeignKeyMapping mapping, KeyRemoval removal) {
+        TableDef table = mapping.referencing();
         StatementTriggers.Operation triggers = table.triggers().isEmpty()
                 ? null
                 : Objects.requireNonNull(target.triggers(true))
                         .begin(
                                 table,
                                 removal.deletesRows() ? TriggerDef.Event.DELETE : TriggerDef.Event.UPDATE,
-                                key.columns(),
+                                mapping.key().columns(),
                                 true);
         RowLookup rows = mapping.rowsReferencing(removal.key);
         if (rows != null) {

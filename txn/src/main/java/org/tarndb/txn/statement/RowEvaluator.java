@@ -47,6 +47,11 @@ public interface RowEvaluator {
         return false;
     }
 
+    /** Runs an action in which expressions and triggers have the privileges of a user. */
+    default void runAs(Catalog catalog, long userId, Runnable action) {
+        action.run();
+    }
+
     default TriggerEvaluator triggers() {
         throw TarnException.internal("no trigger evaluator");
     }

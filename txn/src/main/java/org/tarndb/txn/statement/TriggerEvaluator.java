@@ -29,6 +29,12 @@ public interface TriggerEvaluator {
 
     long currentUserId();
 
+    /** See {@link RowEvaluator#runAs}. */
+    void runAs(Catalog catalog, long userId, Runnable action);
+
+    /** Throws INSUFFICIENT_PRIVILEGE if a deferred trigger would escape the restrictions of the running code. */
+    void requireMayDefer();
+
     /** Evaluates a WHEN condition. {@code values} returns the columns of the old row, and then those of the new. */
     boolean test(Catalog catalog, SchemaObject relation, TriggerDef trigger, IntFunction<@Nullable Object> values);
 

@@ -281,6 +281,7 @@ public final class StatementTriggers {
                     continue;
                 }
                 if (statement.transaction().constraintModes().isDeferred(trigger)) {
+                    evaluator.requireMayDefer();
                     long user = userId != null ? userId : evaluator.currentUserId();
                     new DeferredTriggers(statement).add((TableDef) relation, trigger, event, user, oldRow, newRow);
                 } else {

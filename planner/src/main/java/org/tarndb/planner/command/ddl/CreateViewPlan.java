@@ -168,8 +168,9 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
             SchemaObject object = ddl.names().catalog().object(address.id());
             if (object != null && locked.add(object)) {
                 ddl.schema().lock(object, LockMode.ACCESS_SHARE);
-                if (object instanceof ViewDef view) {
-                    lockTransitively(ddl, view.query(), locked);
+                StoredSql nested = object.kind().hasRows() ? object.query() : null;
+                if (nested != null) {
+                    lockTransitively(ddl, nested, locked);
                 }
             }
         }

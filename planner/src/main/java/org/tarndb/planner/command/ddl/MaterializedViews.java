@@ -123,7 +123,9 @@ public final class MaterializedViews {
                         .startRefresh(view, session.cancellation(), session.jobListener()::onProgress);
             }
         }
-        ddl.schema().clearMaterializedView(view, node.withData());
+        if (!node.withData() || !view.isPopulated()) {
+            ddl.schema().clearMaterializedView(view, node.withData());
+        }
         if (node.withData()) {
             fill(ddl, ddl.current(view));
         }
@@ -144,7 +146,7 @@ public final class MaterializedViews {
         }
     }
 
-    /** Runs the query of an empty view as the view's owner, and inserts the rows. */
+    /** Runs the query of a view as the view's owner, and replaces the rows. */
     private void fill(DdlContext ddl, TableDef view) {
         Query query = (Query) new SqlParser().parse(requireNonNull(view.query()).text());
         long owner = ddl.catalog().access().acl(ObjectAddress.of(view)).owner();
@@ -154,6 +156,8 @@ public final class MaterializedViews {
         session.runAs(owner, SETTINGS, running == null ? session.cancellation() : running.cancellation(), context -> {
             try (Rows rows =
                     sources.plan(query, ddl.scope(), context).open(ddl.scope().view(), context)) {
+                // A query that calls stored functions has finished by now, so they have seen the old rows.
+                ddl.schema().clearMaterializedView(view, true);
                 if (running == null) {
                     writer.beginBulkInsert(view);
                     for (; rows.next(); count++) {
