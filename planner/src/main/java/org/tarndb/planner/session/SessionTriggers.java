@@ -90,9 +90,10 @@ final class SessionTriggers implements TriggerEvaluator {
         follow(catalog);
         RowExpr condition = conditions.get(trigger.id());
         if (condition == null) {
+            // The result outlasts the current user and search path, on which the bodies of functions depend.
             StoredSql sql = Objects.requireNonNull(trigger.condition());
             Expression node = new SqlParser().parseExpression(sql.text());
-            BindContext context = BindContext.of(catalog, session.searchPath());
+            BindContext context = BindContext.ofStoredSql(catalog).withoutInlining();
             condition = new RowExpr(context.inStoredSql(sql, () -> TriggerConditions.bind(node, relation, context)));
             conditions.put(trigger.id(), condition);
         }

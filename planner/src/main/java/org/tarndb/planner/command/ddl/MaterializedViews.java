@@ -126,7 +126,9 @@ public final class MaterializedViews {
                         .startRefresh(view, session.cancellation(), session.jobListener()::onProgress);
             }
         }
-        ddl.schema().clearMaterializedView(view, node.withData());
+        if (!node.withData() || !view.isPopulated()) {
+            ddl.schema().clearMaterializedView(view, node.withData());
+        }
         if (node.withData()) {
             fill(ddl, ddl.current(view));
         }
@@ -147,7 +149,7 @@ public final class MaterializedViews {
         }
     }
 
-    /** Runs the query of an empty view as the view's owner, and inserts the rows. */
+    /** Runs the query of a view as the view's owner, and replaces the rows. */
     private void fill(DdlContext ddl, TableDef view) {
         StoredSql sql = requireNonNull(view.query());
         Query query = (Query) new SqlParser().parse(sql.text());
@@ -159,6 +161,8 @@ public final class MaterializedViews {
             try (Rows rows = sources.apply(sql)
                     .plan(query, ddl.scope(), context)
                     .open(ddl.scope().view(), context)) {
+                // A query that calls stored functions has finished by now, so they have seen the old rows.
+                ddl.schema().clearMaterializedView(view, true);
                 if (running == null) {
                     writer.beginBulkInsert(view);
                     for (; rows.next(); count++) {
