@@ -353,7 +353,7 @@ class ClusterJobTest {
                 finish();
                 return;
             }
-            assertTrue(rounds < 1000, "the job never completes");
+            assertTrue(rounds < 200, "the job never completes");
             boolean registered = !table(cluster.leader()).jobs().isEmpty();
             insert();
             cluster.leader().stepDown();

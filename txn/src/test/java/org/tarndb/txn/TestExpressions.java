@@ -31,7 +31,10 @@ public final class TestExpressions implements RowExpressionCompiler {
     @Override
     public VolatileDefault compileDefault(TableDef table, int ordinal, String sql, JobDef.Environment environment) {
         return (env, nextValue) -> sql.equals("nextval")
-                ? nextValue.applyAsLong((SequenceDef) environment.objects().get(0))
+                ? nextValue.applyAsLong((SequenceDef) environment.objects().stream()
+                        .filter(SequenceDef.class::isInstance)
+                        .findFirst()
+                        .orElseThrow())
                 : Long.parseLong(sql);
     }
 
