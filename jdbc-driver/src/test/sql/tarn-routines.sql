@@ -97,3 +97,16 @@ CREATE MATERIALIZED VIEW grown AS SELECT a FROM seed;
 --> COUNT 1
 CREATE OR REPLACE VIEW seed AS SELECT a FROM grown;
 --> ERROR 42P17
+
+-- A function would see only the rows that have been rewritten so far.
+CREATE TABLE amounts AS SELECT generate_series(1, 3) AS v;
+--> COUNT 3
+CREATE FUNCTION amount_total() RETURNS bigint LANGUAGE sql AS 'SELECT sum(v) FROM amounts';
+ALTER TABLE amounts ADD total bigint DEFAULT amount_total();
+--> ERROR 0A000
+BEGIN;
+ALTER TABLE amounts ALTER v TYPE bigint USING amount_total();
+--> ERROR 0A000
+ROLLBACK;
+SELECT amount_total();
+--> 6

@@ -120,6 +120,11 @@ public final class Transaction {
         return state.isReadOnly();
     }
 
+    /** Returns the table that a running ALTER TABLE is rewriting, or null. Its rows are incomplete meanwhile. */
+    public @Nullable TableDef rewrittenTable() {
+        return state.rewrittenTable();
+    }
+
     /** Sets the guarantees that {@link #commit} waits for. */
     public void setDurability(Durability durability) {
         this.durability = durability;

@@ -22,6 +22,7 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -502,6 +503,18 @@ final class SessionTransaction {
             recordStart();
         }
         return transaction;
+    }
+
+    /** Rejects a nested statement that would see the incomplete rows of a table that its caller is rewriting. */
+    void requireNoRewrite(PlannedStatement statement) {
+        Transaction transaction = open != null ? open : implicit;
+        TableDef table = transaction == null ? null : transaction.rewrittenTable();
+        if (table != null && statement.usesTable(table.id())) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot use " + table.describe() + " while ALTER TABLE is rewriting it")
+                    .withHint("Add the column first, and then fill it with UPDATE.");
+        }
     }
 
     /** Starts the transaction of an auto-commit statement. The caller must end it and call {@link #endStatement}. */

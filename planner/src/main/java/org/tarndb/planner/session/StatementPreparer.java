@@ -179,6 +179,7 @@ final class StatementPreparer {
         prepared.setVariant(planned);
         session.identity().authorize(prepared.parsed().statement(), view);
         session.identity().authorize(planned.privileges());
+        session.transaction().requireNoRewrite(planned);
         context.setTables(planned::usesTable);
         return planned.executable();
     }

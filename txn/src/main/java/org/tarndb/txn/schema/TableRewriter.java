@@ -75,6 +75,18 @@ final class TableRewriter {
      * @throws TarnException UNIQUE_VIOLATION, or SQLSTATE class 22 if a conversion or index expression fails
      */
     void rewrite(TableDef after, UnaryOperator<byte[]> converter) {
+        if (transaction.rewrittenTable() != null) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot rewrite two tables at the same time");
+        }
+        transaction.setRewrittenTable(table);
+        try {
+            replaceRows(after, converter);
+        } finally {
+            transaction.setRewrittenTable(null);
+        }
+    }
+
+    private void replaceRows(TableDef after, UnaryOperator<byte[]> converter) {
         RowCursor rows = cursor();
         LargeValues values = view().largeValues();
         statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));

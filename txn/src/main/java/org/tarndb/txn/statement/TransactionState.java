@@ -105,6 +105,8 @@ public final class TransactionState extends ActiveTransaction {
     private @Nullable ChangedCatalog readCatalog;
     private @Nullable ChangedCatalog tipCatalog;
 
+    private @Nullable TableDef rewrittenTable;
+
     public TransactionState(
             TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         super(context.nextTransactionId());
@@ -129,6 +131,15 @@ public final class TransactionState extends ActiveTransaction {
 
     public boolean isReadOnly() {
         return readOnly;
+    }
+
+    /** Returns the table whose rows a running ALTER TABLE is replacing, or null. */
+    public @Nullable TableDef rewrittenTable() {
+        return rewrittenTable;
+    }
+
+    public void setRewrittenTable(@Nullable TableDef table) {
+        rewrittenTable = table;
     }
 
     long lockTimeoutNanos() {
