@@ -7,3 +7,15 @@ a: COMMIT
 --> b: 0
 a: TABLE m
 --> a: [[1]]
+
+-- A refresh that has waited reads the newest rows. PostgreSQL may use the read snapshot from before the wait.
+a: CREATE TABLE t (x int); INSERT INTO t VALUES (1); CREATE MATERIALIZED VIEW m AS TABLE t; CREATE UNIQUE INDEX ON m (x)
+a: BEGIN; INSERT INTO t VALUES (2); REFRESH MATERIALIZED VIEW CONCURRENTLY m
+b: INSERT INTO t SELECT x + 10 FROM m RETURNING x
+--> b: [[11]]
+b: REFRESH MATERIALIZED VIEW CONCURRENTLY m
+--> b waits
+a: COMMIT
+--> b: 0
+a: SELECT x FROM m WHERE x = 2
+--> a: [[2]]

@@ -33,5 +33,3 @@ b: REFRESH MATERIALIZED VIEW CONCURRENTLY m
 --> b waits
 a: COMMIT
 --> b: 0
-a: SELECT x FROM m WHERE x = 2
---> a: [[2]]
