@@ -306,7 +306,7 @@ public final class RoutineBinder {
         }
     }
 
-    /** Returns the expression of a body that is a single {@code SELECT} or {@code RETURN} of it, or null. */
+    /** Returns the expression of a body that only selects or returns one expression, or null for any other body. */
     private static @Nullable Expression soleExpression(RoutineDef definition) {
         List<ScriptStatement> statements =
                 ScriptSplitter.split(definition.body().text());
