@@ -414,7 +414,7 @@ CARET: '^';
 BAR: '|';
 AMPERSAND: '&';
 ARROW: '=>';
-OTHER_OPERATOR: [~!@#] | '??';
+OTHER_OPERATOR: [~!@#] | '??' | '@?' '?'?;
 COLON: ':';
 COLON_EQUAL: ':=';
 DOUBLE_COLON: '::';

@@ -62,7 +62,8 @@ public abstract class SqlLexer extends Lexer {
 
     /**
      * Applies PostgreSQL's rule for operator names. A name ends before a comment, and can end with a sign only if it
-     * contains a non-standard character, so {@code a<-1} is a comparison. A question mark must be doubled.
+     * contains a non-standard character, so {@code a<-1} is a comparison. A question mark must be doubled,
+     * except in {@code @?}.
      */
     private void extendOperator() {
         boolean standard = STANDARD_OPERATOR_CHARACTERS.indexOf(getText().charAt(0)) >= 0;

@@ -105,7 +105,8 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         }
         out.expression(first, precedence + 1);
         for (BinaryExpression binary : chain) {
-            out.add(" " + (binary.operator().matches("[?][|&]?") ? binary.operator() : escape(binary.operator())) + " ")
+            out.add(" " + (binary.operator().matches("[?][|&]?|@[?]") ? binary.operator() : escape(binary.operator()))
+                            + " ")
                     .expression(binary.right(), precedence + 1);
         }
         return out;
