@@ -199,11 +199,7 @@
             <include>**/*IT.java</include>
             <include>**/SqlScriptTest.java</include>
           </includes>
-          <!-- All scripts run on the LSM engine, which uses every library that the memory engine does. -->
           <groups>shaded-jar</groups>
-          <systemPropertyVariables>
-            <scripts>.*</scripts>
-          </systemPropertyVariables>
           <workingDirectory>${project.basedir}/../../jdbc-driver</workingDirectory>
         </configuration>
       </plugin>

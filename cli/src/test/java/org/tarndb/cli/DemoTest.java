@@ -69,6 +69,7 @@ class DemoTest {
     }
 
     @Test
+    @Tag("slow")
     void runsTwiceInSameDirectory() throws IOException {
         for (int i = 0; i < 2; i++) {
             assertCompleteReport(runDemo("--url=jdbc:tarn:" + directory.resolve("db"), "--writers=3", "--rate=100"), 3);
@@ -102,6 +103,7 @@ class DemoTest {
     }
 
     @Test
+    @Tag("slow")
     void runsOnLsmEngine() throws IOException {
         runDemo("--engine=lsm");
     }
@@ -116,6 +118,7 @@ class DemoTest {
     }
 
     @Test
+    @Tag("slow")
     void failsIfMigratedRowDiffersFromLedger() {
         run(1, List.of("demo", "migrate", "--scale=0.001", "--seconds=0", "--tamper"));
         assertTrue(output.contains("PROBLEM  order 34 has values"), output);

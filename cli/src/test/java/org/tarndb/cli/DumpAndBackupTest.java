@@ -187,6 +187,7 @@ class DumpAndBackupTest {
     }
 
     @Test
+    @Tag("slow")
     void salvageRemovesViolatedConstraints() throws IOException {
         csv("""
                 CREATE TABLE parent (id int PRIMARY KEY, code int UNIQUE);

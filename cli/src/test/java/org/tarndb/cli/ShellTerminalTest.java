@@ -28,6 +28,7 @@ class ShellTerminalTest {
     }
 
     @Test
+    @Tag("slow")
     void editsCompletesAndRemembersStatements() throws Exception {
         try (TerminalSession shell = new TerminalSession(directory, "db")) {
             shell.type("CREATE TABLE lakes (\r");

@@ -47,6 +47,7 @@ class ExamplesTest {
     }
 
     @Test
+    @Tag("slow")
     void runsReadmeProgram() throws Exception {
         Path source = Files.writeString(
                 directory.resolve("Library.java"),

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +50,7 @@ class ManyTablesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void statementsCostTheSameInLargeCatalog(boolean autoCommit) throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + directory + ";sync=off");
                 Statement statement = connection.createStatement()) {

@@ -47,10 +47,15 @@ public class SqlScriptTest {
     Path directory;
 
     static List<String> scripts() throws IOException {
+        return allScripts().stream()
+                .filter(name -> !(ExternalPrograms.ENABLED && name.startsWith("tarn-")))
+                .toList();
+    }
+
+    private static List<String> allScripts() throws IOException {
         try (Stream<Path> files = Files.list(SCRIPTS)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.matches("(" + System.getProperty("scripts", ".*") + ")\\.sql"))
-                    .filter(name -> !(ExternalPrograms.ENABLED && name.startsWith("tarn-")))
                     .sorted()
                     .toList();
         }
@@ -58,6 +63,7 @@ public class SqlScriptTest {
 
     @ParameterizedTest
     @MethodSource("scripts")
+    @Tag("shaded-jar")
     void returnsExpectedResults(String name) throws Exception {
         String url = ExternalPrograms.ENABLED
                 ? createPostgresDatabase(name)
@@ -65,9 +71,9 @@ public class SqlScriptTest {
         run(SCRIPTS.resolve(name), () -> DriverManager.getConnection(url));
     }
 
-    /** Returns a sample, unless scripts are selected. The build selects all of them when it tests the shaded jar. */
+    /** Returns a sample in the first tier, unless scripts are selected. */
     static List<String> sampledScripts() throws IOException {
-        return System.getProperty("scripts") == null ? Sweep.sample(scripts(), 8) : scripts();
+        return System.getProperty("scripts") == null ? Sweep.sample(allScripts(), 16) : allScripts();
     }
 
     /**
@@ -78,7 +84,7 @@ public class SqlScriptTest {
     @MethodSource("sampledScripts")
     @Tag("shaded-jar")
     void returnsExpectedResultsFromRuns(String name) throws Exception {
-        assumeFalse(ExternalPrograms.ENABLED);
+        assumeFalse(Boolean.getBoolean("record"));
         Path script = SCRIPTS.resolve(name);
         String database = Files.readString(script).contains("-- @reopen") ? directory.toString() : "mem:" + name;
         run(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -104,6 +105,7 @@ class KeywordTest {
 
     @ParameterizedTest
     @MethodSource("nonReserved")
+    @Tag("slow")
     void acceptsNonReservedKeywordAsIdentifier(String word) {
         for (String template : TEMPLATES) {
             String expected = TEMPLATE_TREES

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -151,6 +152,7 @@ class LimitsTest {
     }
 
     @Test
+    @Tag("slow")
     void boundsErrorAnalysisOfAmbiguousNesting() {
         String sql = "SELECT 1 GROUP BY ROLLUP (1, (".repeat(40) + "SELECT 1 1";
         assertThrows(ParseException.class, () -> PARSER.parse(sql));

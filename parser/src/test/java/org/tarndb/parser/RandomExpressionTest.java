@@ -3,6 +3,7 @@ package org.tarndb.parser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.error.ParseException;
@@ -38,6 +39,7 @@ class RandomExpressionTest {
     }
 
     @Test
+    @Tag("slow")
     void parsesOrRejectsMutatedSql() {
         for (String sql : Samples.statements()) {
             Random random = new Random(sql.hashCode());

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -109,6 +110,7 @@ class SalvageTest {
     }
 
     @Test
+    @Tag("slow")
     void rowsOutsideReportedRangesAreRight() {
         for (int first = 0; first < IMAGES; first += IMAGES_PER_DATABASE) {
             try (BackupFixture source = create(first / IMAGES_PER_DATABASE)) {

@@ -27,6 +27,7 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.api.logging.Log;
 import org.flywaydb.core.api.logging.LogCreator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +123,7 @@ class FlywayTest {
                 "CREATE UNIQUE INDEX CONCURRENTLY a ON customer (id); DROP INDEX CONCURRENTLY a; CREATE UNIQUE INDEX CONCURRENTLY ON customer (email)",
                 "ALTER TABLE customer ADD UNIQUE (email) ONLINE; REINDEX TABLE customer ONLINE"
             })
+    @Tag("slow")
     void concurrentStartsBuildIndexWhileWriterIsOpen(String migration) throws Exception {
         assertEquals(1, migrateConcurrently(configure(CUSTOMER)));
         try (Connection connection = DriverManager.getConnection(url);

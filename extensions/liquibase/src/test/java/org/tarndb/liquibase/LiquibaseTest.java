@@ -39,6 +39,7 @@ import liquibase.resource.ClassLoaderResourceAccessor;
 import liquibase.resource.DirectoryResourceAccessor;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,7 @@ class LiquibaseTest {
     }
 
     @Test
+    @Tag("slow")
     void generatesChangeLogThatRecreatesSchema(@TempDir Path directory) throws Exception {
         update("reversible.yaml");
         List<String> columns = query("DESCRIBE person");

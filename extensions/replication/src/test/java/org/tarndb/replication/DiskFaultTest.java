@@ -507,6 +507,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("slow")
     void fullMemoryTablesRejectWritesBeforeTheLog() throws Exception {
         cluster.startAll("a", ";memory_limit=4MB;limbo_timeout=60s");
         cluster.run("a", "CREATE TABLE m (id serial PRIMARY KEY, v text) WITH (engine = memory)");

@@ -50,7 +50,7 @@ class BadInputTest {
     }
 
     @Test
-    @Tag("both-tiers")
+    @Tag("slow")
     void survivesFuzzing() throws Exception {
         try (TestServer server = new TestServer();
                 WireClient bystander = server.logIn()) {

@@ -23,7 +23,7 @@ class RemoteScriptTest {
                     .filter(name -> name.matches("(" + System.getProperty("scripts", ".*") + ")\\.sql"))
                     .sorted()
                     .toList();
-            return System.getProperty("scripts") == null ? Sweep.sample(names, 7) : names;
+            return System.getProperty("scripts") == null ? Sweep.sample(names, 20) : names;
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.codec.RandomValues;
 import org.tarndb.storage.codec.RowLayout;
@@ -214,6 +215,7 @@ class TableAlterationsTest {
     }
 
     @Test
+    @Tag("slow")
     void wrapsSchemaIdsAndLimitsHistory() {
         RowSchemas schemas =
                 new RowSchemas(65_000, 0, List.of(new RowSchemas.Column(0, SqlType.INTEGER, null)), List.of());

@@ -57,6 +57,7 @@ class CheckpointStoreTest {
      */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void crashLeavesOldOrNewCheckpoint(boolean uncertainManifest) {
         boolean finished = false;
         for (long crashPoint = 0; !finished; crashPoint++) {

@@ -168,6 +168,7 @@ class JournalCrashTest {
 
     /** Small commits overwrite preallocated zeros, which recovery must not report as an incomplete write. */
     @Test
+    @Tag("slow")
     void recoversFromCrashInPreallocatedSpace() throws InterruptedException {
         int preallocated = 0;
         for (int crashPoint = 180; crashPoint < 420; crashPoint++) {

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /**
  * The size of a test that repeats over many seeds or fault positions. The first tier runs a sample and the second runs
- * the whole sweep, so a test that takes a sample must be tagged "both-tiers".
+ * the whole sweep, so a test that takes a sample must be tagged "both-tiers", or "slow" if even its sample is long.
  */
 public final class Sweep {
     /** A multiplier for the number of seeds. The nightly profile sets it to 100. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -77,6 +78,7 @@ class CursorTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void supportsMixedSeekReadAndNext(TestKeys keys, long seed) {
         Random random = new Random(seed);
         int range = 1 << (1 + random.nextInt(9));

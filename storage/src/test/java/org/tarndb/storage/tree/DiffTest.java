@@ -28,7 +28,7 @@ class DiffTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    @Tag("both-tiers")
+    @Tag("slow")
     void matchesDiffOfReferenceMaps(TestKeys keys, long seed) {
         Random random = new Random(seed);
         int range = 1 << (1 + random.nextInt(9));

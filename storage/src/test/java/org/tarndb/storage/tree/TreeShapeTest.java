@@ -89,6 +89,7 @@ class TreeShapeTest {
     }
 
     @Test
+    @Tag("slow")
     void countAndRankVisitOnlyBoundaryPaths() {
         Random random = new Random(3);
         for (int i = 0; i < 50; i++) {

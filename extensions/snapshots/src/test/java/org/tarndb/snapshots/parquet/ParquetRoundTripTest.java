@@ -357,6 +357,7 @@ class ParquetRoundTripTest {
 
     /** Compares the cached estimate of a writer that is polled after each row with a freshly computed one. */
     @Test
+    @Tag("slow")
     void sizeEstimateStaysAccurate() throws IOException {
         TableDef table = SampleTables.ofAllTypes();
         List<@Nullable Object[]> rows = fileRows(table, 3_000, new Random(7));

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.testkit.Sweep;
 
 /** Flips single bits in Parquet files and verifies that queries never return wrong rows. */
+@Tag("slow")
 class BitFlipSqlTest {
     private static final int FLIPS = Integer.getInteger("tarn.test.flips", Sweep.count(50, 200));
 
@@ -54,7 +55,6 @@ class BitFlipSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-deletes.parquet", "-data.parquet"})
-    @Tag("both-tiers")
     void bitFlipIsDetectedOrHarmless(String kind) throws IOException, SQLException {
         Path file = file(kind);
         byte[] original = Files.readAllBytes(file);

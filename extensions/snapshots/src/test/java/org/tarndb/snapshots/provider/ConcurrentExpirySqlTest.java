@@ -32,6 +32,7 @@ import org.tarndb.storage.testkit.Sweep;
  * Publishes and expires concurrently before each store call of a statement. The statement must succeed or report a
  * missing version, never corruption.
  */
+@Tag("slow")
 class ConcurrentExpirySqlTest {
     private static final int ROWS = 20;
 
@@ -167,7 +168,6 @@ class ConcurrentExpirySqlTest {
                 "EXPIRE SNAPSHOTS FROM #at RETAIN 2 VERSIONS",
                 "PUBLISH TABLE t TO #at"
             })
-    @Tag("both-tiers")
     void concurrentExpiryIsNotReportedAsCorruption(String statement) throws Exception {
         for (int times : Sweep.sample(List.of(1, 2), 2)) {
             assertEquals(List.of(), unexpectedErrors(statement, 2, times));
@@ -175,7 +175,6 @@ class ConcurrentExpirySqlTest {
     }
 
     @Test
-    @Tag("slow")
     void concurrentlyDeletedTableIsReportedAsMissing() throws Exception {
         boolean isDone = false;
         for (int call = 0; !isDone; call++) {
@@ -218,7 +217,6 @@ class ConcurrentExpirySqlTest {
     /** Ten manifests are enough for Iceberg's worker pool to be used. */
     @ParameterizedTest
     @ValueSource(strings = "SELECT * FROM snapshot(#at, #version) WHERE x < 2")
-    @Tag("slow")
     void handlesExpiryDuringParallelManifestReads(String statement) throws Exception {
         assertEquals(List.of(), unexpectedErrors(statement, 10, 1));
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.FaultyStores;
@@ -23,6 +24,7 @@ import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 
 /** Tests concurrent PUBLISH statements on a table that is being modified. */
+@Tag("slow")
 class ConcurrentPublishSqlTest {
     private static final int PUBLISHERS = 6;
     private static final int ROUNDS = 4;

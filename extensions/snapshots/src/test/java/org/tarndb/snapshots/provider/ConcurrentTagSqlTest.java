@@ -30,6 +30,7 @@ import org.tarndb.storage.testkit.Sweep;
  * Tests tagging and expiry with concurrent changes and store failures at each call. The reported outcome must match the
  * resulting state.
  */
+@Tag("slow")
 class ConcurrentTagSqlTest {
     private static final String OBJECT_STORE = "object_store";
 
@@ -217,7 +218,6 @@ class ConcurrentTagSqlTest {
         "directory, CREATE TAG new ON #at VERSION 1, 2=old, 1=new 2=old",
         "directory, DROP TAG old ON #at, 2=old, ''"
     })
-    @Tag("slow")
     void reportedOutcomeMatchesTags(String store, String statement, String before, String after) throws SQLException {
         assertOutcomeMatchesTags(store, statement, before, after);
     }
@@ -244,7 +244,6 @@ class ConcurrentTagSqlTest {
         "directory, publish, 1",
         "directory, expire, 1"
     })
-    @Tag("slow")
     void toleratesConcurrentChangeAtAnyCall(String store, String operation, int times) throws SQLException {
         for (String statement : List.of(
                 "CREATE TAG new ON #at VERSION 2",
@@ -288,7 +287,6 @@ class ConcurrentTagSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OBJECT_STORE, "directory"})
-    @Tag("both-tiers")
     void retriesRepeatedConflicts(String store) throws SQLException {
         for (String statement : Sweep.sample(
                 List.of(
@@ -311,7 +309,6 @@ class ConcurrentTagSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OBJECT_STORE, "directory"})
-    @Tag("slow")
     void reportsAttemptCountWhenRetriesAreExhausted(String store) throws SQLException {
         for (String statement : List.of(
                 "CREATE TAG new ON #at VERSION 2",
@@ -331,7 +328,6 @@ class ConcurrentTagSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OBJECT_STORE, "directory"})
-    @Tag("slow")
     void concurrentlyTaggedVersionSurvivesExpiry(String store) throws SQLException {
         int kept = 0;
         boolean wasReached = true;

@@ -38,6 +38,7 @@ import org.tarndb.storage.testkit.Sweep;
  * <p>Deleting the latest metadata is tested only with a manifest store. Without one, the previous version simply
  * becomes the latest.
  */
+@Tag("slow")
 class CorruptedObjectsSqlTest {
     private static final int FLIPS = Integer.getInteger("tarn.test.flips", Sweep.count(1, 2));
 
@@ -129,7 +130,6 @@ class CorruptedObjectsSqlTest {
 
     @ParameterizedTest
     @MethodSource("objectKinds")
-    @Tag("both-tiers")
     void reportsCorruptionWithObjectName(String store, String kind) throws IOException, SQLException {
         publish(store);
         List<Path> objects = sampleObjects(kind);

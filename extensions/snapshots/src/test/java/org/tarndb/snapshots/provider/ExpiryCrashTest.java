@@ -34,6 +34,7 @@ import org.tarndb.storage.testkit.Sweep;
  * Interrupts EXPIRE SNAPSHOTS at each store call. Retained versions must stay readable, other versions must be intact
  * or absent, and a second run must complete the expiry.
  */
+@Tag("slow")
 class ExpiryCrashTest {
     private static final int VERSIONS = 4;
     private static final int TAGGED = 2;
@@ -118,7 +119,6 @@ class ExpiryCrashTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "directory"})
-    @Tag("both-tiers")
     void resumesAfterFaultAtAnyCall(String store) throws Exception {
         publishAll(store);
         copy(directory.resolve("place"), directory.resolve("saved"));

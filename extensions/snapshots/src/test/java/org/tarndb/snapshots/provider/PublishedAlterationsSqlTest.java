@@ -18,6 +18,7 @@ import org.tarndb.storage.testkit.Sweep;
  * Tests ALTER TABLE between snapshots of a partitioned table, including table rewrites and type changes of partition
  * columns.
  */
+@Tag("slow")
 class PublishedAlterationsSqlTest {
     private static final int ROWS = 24;
 
@@ -95,7 +96,6 @@ class PublishedAlterationsSqlTest {
 
     @ParameterizedTest
     @MethodSource("rewrites")
-    @Tag("both-tiers")
     void publishesAfterTableRewrite(String alteration) throws SQLException {
         publishAround("g", alteration);
     }
@@ -140,7 +140,6 @@ class PublishedAlterationsSqlTest {
 
     @ParameterizedTest
     @MethodSource("partitionColumnChanges")
-    @Tag("both-tiers")
     void publishesAfterPartitionColumnTypeChange(String change) throws SQLException {
         String[] parts = change.split("/");
         publishAround(parts[0], parts[1]);

@@ -13,6 +13,7 @@ import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.Table;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
@@ -23,6 +24,7 @@ import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
 /** Tests partitioning and sort orders through SQL. */
+@Tag("slow")
 class PublishedLayoutsSqlTest {
     private static final SnapshotCall CALL =
             new SnapshotCall(Env.system(), ExternalAccess.allowing("*"), warning -> {}, Cancellation.never());

@@ -28,6 +28,7 @@ import org.tarndb.storage.type.SqlType;
  * Publishes random changes in several layouts and checks the files against an independent implementation of Iceberg's
  * partitioning and ordering rules.
  */
+@Tag("slow")
 class LayoutModelTest {
     private static final long MICROS_PER_HOUR = 3_600_000_000L;
     private static final int ID = 0;
@@ -106,7 +107,6 @@ class LayoutModelTest {
 
     @ParameterizedTest
     @MethodSource("layouts")
-    @Tag("both-tiers")
     void everySnapshotMatchesSourceVersion(Layout layout) {
         long seed = Sweep.seed();
         Random random = new Random(seed);

@@ -42,6 +42,7 @@ class WorkloadDriverTest {
         "derby, Derby, 3",
         "sqlite, SQLite, 5"
     })
+    @Tag("slow")
     void runsWorkloadOnEachEngine(String engine, String label, int buildCount) throws IOException {
         Path json = directory.resolve("results.json");
         assertEquals(0, run("--engine=" + engine, "--duplicates=10%", "--json=" + json), output::toString);

@@ -164,6 +164,7 @@ class IcebergLayoutsTest {
     }
 
     @Test
+    @Tag("slow")
     void readsSnapshotsAfterPartitionColumnsChange() throws IOException {
         published.fillWithAllTypes(60, new Random(8));
         published.publish(new LayoutOptions("c2, bucket(2, c17)", "c4"));
