@@ -63,6 +63,10 @@ final class Transport implements AutoCloseable {
         return out;
     }
 
+    InetSocketAddress server() {
+        return new InetSocketAddress(socket.getLocalAddress(), socket.getLocalPort());
+    }
+
     InetSocketAddress client() {
         return new InetSocketAddress(socket.getInetAddress(), socket.getPort());
     }

@@ -1,5 +1,6 @@
 package org.tarndb.server;
 
+import org.tarndb.storage.type.RangeType;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.ByteArrayInputStream;
@@ -24,7 +25,9 @@ class BinaryFormatTest {
         String text = switch (type.kind()) {
             case DATE, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> "2020-01-02 03:04:05";
             case UUID -> "123e4567-e89b-12d3-a456-426614174000";
-            default -> "1";
+            case INET, CIDR -> "10.0.0.0/8";
+            case MACADDR, MACADDR8 -> "08:00:2b:01:02:03";
+            default -> type instanceof RangeType range ? (range.isMultirange() ? "{(,)}" : "(,)") : "1";
         };
         Object value = type.parse(text, ZoneOffset.UTC);
         MessageMemory memory = new MessageMemory(1 << 20);

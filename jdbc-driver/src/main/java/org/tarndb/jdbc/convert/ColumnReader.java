@@ -1,5 +1,8 @@
 package org.tarndb.jdbc.convert;
 
+import java.net.UnknownHostException;
+import java.net.InetAddress;
+import org.tarndb.storage.type.Inet;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.Reader;
@@ -74,6 +77,7 @@ public final class ColumnReader {
                 Map.entry(String.class, ColumnReader::readString),
                 Map.entry(byte[].class, ColumnReader::readBytes),
                 Map.entry(UUID.class, ColumnReader::readUuid),
+                Map.entry(InetAddress.class, ColumnReader::readInetAddress),
                 Map.entry(Duration.class, ColumnReader::readDuration),
                 Map.entry(Period.class, ColumnReader::readPeriod),
                 Map.entry(LocalDate.class, ColumnReader::readDate),
@@ -327,6 +331,17 @@ public final class ColumnReader {
 
     private ArrayValue readArray(Rows rows, int column) {
         return new ArrayValue(type, rows.getObject(column), Objects.requireNonNull(owner));
+    }
+
+    private InetAddress readInetAddress(Rows rows, int column) throws SQLException {
+        if (!(rows.get(column) instanceof Inet inet)) {
+            throw cannotConvert("InetAddress");
+        }
+        try {
+            return InetAddress.getByAddress(inet.bytes());
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException(e); // Only the length is checked.
+        }
     }
 
     private Duration readDuration(Rows rows, int column) throws SQLException {

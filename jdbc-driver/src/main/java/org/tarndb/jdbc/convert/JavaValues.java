@@ -1,5 +1,7 @@
 package org.tarndb.jdbc.convert;
 
+import java.net.InetAddress;
+import org.tarndb.storage.type.Inet;
 import static java.lang.reflect.Array.get;
 import static java.lang.reflect.Array.getLength;
 
@@ -277,6 +279,9 @@ public final class JavaValues {
         }
         if (value instanceof InputStream stream) {
             return new SqlValue(SqlType.BYTEA, readBytes(stream, UNKNOWN_LENGTH));
+        }
+        if (value instanceof InetAddress address) {
+            return new SqlValue(SqlType.of(TypeKind.INET), Inet.of(address));
         }
         if (value instanceof URL) {
             return new SqlValue(SqlType.VARCHAR, value.toString());

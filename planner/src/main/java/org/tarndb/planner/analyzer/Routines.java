@@ -118,7 +118,7 @@ public final class Routines {
         if (pseudo != null && !node.type().array()) {
             return new Parameter(new ColumnDef(name, SqlType.UNKNOWN, true, null), mode, pseudo);
         }
-        if (pseudo != null || typeName.matches("any|cstring|internal|event_trigger|any(compatible)?(multi)?range")) {
+        if (pseudo != null || typeName.matches("any|cstring|internal|event_trigger")) {
             throw StatementErrors.unsupported("type " + SqlPrinter.print(node.type()) + " in a routine", node);
         }
         ColumnDef value = node.ofColumn() ? column(node.type().name(), names) : TypeNames.declare(node.type(), names);

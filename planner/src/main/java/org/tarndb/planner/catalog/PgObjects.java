@@ -109,7 +109,8 @@ public final class PgObjects {
             for (PseudoType type : PseudoType.values()) {
                 if (type != PseudoType.RECORD) {
                     ObjectName name = new ObjectName(Catalog.PG_CATALOG, type.sqlName());
-                    types.add(new PgType(type.oid(), name, SqlType.UNKNOWN, type.isArray() ? -1 : 4, 0, null, null));
+                    int length = type.isArray() || type.isRange() ? -1 : 4;
+types.add(new PgType(type.oid(), name, SqlType.UNKNOWN, length, 0, null, null));
                 }
             }
             relationsByKey.putAll(relations.stream().collect(groupingBy(PgRelation::oid)));

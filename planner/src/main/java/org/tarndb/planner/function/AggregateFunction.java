@@ -36,6 +36,8 @@ public enum AggregateFunction {
     JSON_OBJECT_AGG,
     JSON_OBJECT_AGG_STRICT,
     ANY_VALUE,
+    RANGE_AGG,
+    RANGE_INTERSECT_AGG,
     PERCENTILE_CONT,
     PERCENTILE_DISC,
     MODE,

@@ -13,6 +13,7 @@ public interface ClientConnection {
     record Activity(
             String applicationName,
             InetSocketAddress client,
+            InetSocketAddress server,
             Instant connected,
             @Nullable Instant transactionStart,
             @Nullable Instant queryStart,

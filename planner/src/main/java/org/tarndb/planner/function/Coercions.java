@@ -33,6 +33,7 @@ public final class Coercions {
                     TypeKind.DECIMAL,
                     TypeKind.REAL,
                     TypeKind.DOUBLE_PRECISION),
+            List.of(TypeKind.CIDR, TypeKind.INET),
             List.of(TypeKind.DATE, TypeKind.TIMESTAMP, TypeKind.TIMESTAMP_WITH_TIME_ZONE),
             List.of(TypeKind.TIME, TypeKind.INTERVAL));
 
@@ -75,6 +76,7 @@ public final class Coercions {
         if (from == TypeKind.UNKNOWN
                 || (from.isCharacter() && to.isCharacter())
                 || (from.isBitString() && to.isBitString())
+|| (from.isMacAddress() && to.isMacAddress())
                 || (from == TypeKind.OID_ALIAS && to == TypeKind.BIGINT)) {
             return Context.IMPLICIT;
         }
@@ -162,6 +164,9 @@ public final class Coercions {
         if (kind.isDateTime() || kind == TypeKind.TIME) {
             return TypeKind.TIMESTAMP_WITH_TIME_ZONE;
         }
+if (kind.isNetwork()) {
+return TypeKind.INET;
+}
         return kind.isCharacter() ? TypeKind.TEXT : kind.isBitString() ? TypeKind.VARBIT : kind;
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.type.RangeType;
 import java.util.List;
 import java.util.Locale;
 import org.tarndb.storage.type.BuiltinTypes;
@@ -27,27 +28,41 @@ sealed interface DeclaredType {
         ANYNONARRAY,
         ANYENUM,
         ANYARRAY,
+        ANYRANGE,
+        ANYMULTIRANGE,
         ANYCOMPATIBLE,
         ANYCOMPATIBLENONARRAY,
         ANYCOMPATIBLEARRAY,
+        ANYCOMPATIBLERANGE,
+        ANYCOMPATIBLEMULTIRANGE,
         RECORD;
 
         boolean isArray() {
             return this == ANYARRAY || this == ANYCOMPATIBLEARRAY;
         }
 
-        /** Returns whether the arguments need only a common type, rather than the same type. */
-        boolean isCompatible() {
-            return this == ANYCOMPATIBLE || this == ANYCOMPATIBLENONARRAY || this == ANYCOMPATIBLEARRAY;
+        boolean isRange() {
+            return this == ANYRANGE || this == ANYCOMPATIBLERANGE || isMultirange();
         }
 
-        boolean accepts(TypeKind kind) {
+        boolean isMultirange() {
+            return this == ANYMULTIRANGE || this == ANYCOMPATIBLEMULTIRANGE;
+        }
+
+        /** Returns whether the arguments need only a common type, rather than the same type. */
+        boolean isCompatible() {
+            return name().startsWith("ANYCOMPATIBLE");
+        }
+
+        boolean accepts(SqlType type) {
+ TypeKind kind = type.kind();
             return switch (this) {
                 case ANY, ANYELEMENT, ANYCOMPATIBLE -> true;
                 case ANYNONARRAY, ANYCOMPATIBLENONARRAY -> kind != TypeKind.ARRAY;
                 case RECORD -> kind == TypeKind.ROW;
                 case ANYENUM -> kind == TypeKind.ENUM;
                 case ANYARRAY, ANYCOMPATIBLEARRAY -> kind == TypeKind.ARRAY;
+                case ANYRANGE, ANYMULTIRANGE, ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> type instanceof RangeType range && range.isMultirange() == isMultirange();
             };
         }
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.type.RangeType;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -89,13 +90,29 @@ final class OverloadResolver {
                     ? Coercions.isAllowed(types.get(i), concrete.type(), Coercions.Context.IMPLICIT)
                     : isUnknown(i)
                             ? declared != Pseudo.ANYENUM || !identical.isEmpty()
-                            : ((Pseudo) declared).accepts(types.get(i).kind());
+                            : ((Pseudo) declared).accepts(types.get(i));
             if (!accepted) {
                 return false;
             }
         }
+        SqlType common = Coercions.findCommonType(polymorphicInputs(signature, true));
         return identical.stream().distinct().count() <= 1
-                && Coercions.findCommonType(polymorphicInputs(signature, true)) != null;
+                && common != null
+                && rangeInputs(signature, true).stream().allMatch(range -> range.subtype().equals(common));
+    }
+
+    /** Returns the known types at the range parameters of one family. Ranges are never converted to a common type. */
+    private List<RangeType> rangeInputs(Signature signature, boolean compatible) {
+        List<RangeType> inputs = new ArrayList<>();
+        for (int i = 0; i < types.size(); i++) {
+            if (types.get(i) instanceof RangeType range
+                    && signature.typeOf(i) instanceof Pseudo pseudo
+                    && pseudo.isRange()
+                    && pseudo.isCompatible() == compatible) {
+                inputs.add(range);
+            }
+        }
+        return inputs;
     }
 
     /** Returns the known element types at the parameters of the anycompatible family or of the anyelement family. */
@@ -107,7 +124,11 @@ final class OverloadResolver {
                     && pseudo.isCompatible() == compatible
                     && !isUnknown(i)) {
                 SqlType type = types.get(i).unconstrained();
-                inputs.add(pseudo.isArray() && type.kind() == TypeKind.ARRAY ? type.element() : type);
+                if (pseudo.isRange() && type instanceof RangeType range) {
+inputs.add(range.subtype());
+} else {
+inputs.add(pseudo.isArray() && type.kind() == TypeKind.ARRAY ? type.element() : type);
+}
             }
         }
         return inputs;
@@ -273,9 +294,13 @@ final class OverloadResolver {
         if (inputs.isEmpty() && pseudo == Pseudo.RECORD) {
             return ResolvedCall.UNDEFINED_RECORD;
         }
-        if (inputs.isEmpty() && !pseudo.isCompatible()) {
+        List<RangeType> ranges = rangeInputs(signature, pseudo.isCompatible());
+        if (pseudo.isRange() ? ranges.isEmpty() : inputs.isEmpty() && !pseudo.isCompatible()) {
             throw new TarnException(
                     ErrorCode.DATATYPE_MISMATCH, "could not determine polymorphic type because input has type unknown");
+        }
+        if (pseudo.isRange()) {
+            return pseudo.isMultirange() ? ranges.get(0).multirangeType() : ranges.get(0).rangeType();
         }
         SqlType element = Coercions.commonType(name, inputs);
         if (pseudo.isArray()

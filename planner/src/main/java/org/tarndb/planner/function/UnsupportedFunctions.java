@@ -16,8 +16,6 @@ final class UnsupportedFunctions {
             "@@",
             "SQL/JSON",
             "json_(array|arrayagg|exists|query|scalar|serialize|value)|jsonb?_object_agg_unique\\w*",
-            "range types",
-            "(int4|int8|num|ts|tstz|date)(multi)?range",
             "geometric types",
             "point|line|lseg|box|polygon|circle",
             "this PostgreSQL function",

@@ -39,6 +39,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     private final SessionObjects objects;
     private final UserDef user;
     private final InetSocketAddress client;
+    private final InetSocketAddress server;
     private final Clock clock;
     private final Instant connected;
     private final LongSupplier idleTimeoutNanos;
@@ -56,12 +57,13 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     /** Whether a cancel request has arrived since the session was last idle. It also cancels later steps. */
     private volatile boolean cancelRequested;
 
-    DefaultRemoteSession(DefaultSession session, InetSocketAddress client) {
+    DefaultRemoteSession(DefaultSession session, InetSocketAddress client, InetSocketAddress server) {
         this.session = session;
         this.transaction = session.transaction();
         this.objects = session.objects();
         this.user = session.identity().sessionUser();
         this.client = client;
+this.server = server;
         this.clock = session.engine().database().env().clock();
         this.connected = clock.now();
         this.idleStart = connected;
@@ -355,6 +357,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         return new Activity(
                 session.settings().applicationName(),
                 client,
+ server,
                 connected,
                 transactionStart,
                 started,

@@ -33,14 +33,14 @@ record ServerHost(SqlEngine engine, ExternalAccess access, Map<String, String> s
     }
 
     @Override
-    public RemoteSession openRemoteSession(String user, InetSocketAddress client, Consumer<TarnException> onTerminate) {
+    public RemoteSession openRemoteSession(String user, InetSocketAddress client, InetSocketAddress server, Consumer<TarnException> onTerminate) {
         DefaultSession session = openSession();
         try {
             sessionDefaults.forEach(session.settings()::setDefault);
             session.logIn(user);
             Cancellation end = session.newCancellation();
             end.onCancel(() -> onTerminate.accept(Objects.requireNonNull(end.reason())));
-            DefaultRemoteSession remote = new DefaultRemoteSession(session, client);
+            DefaultRemoteSession remote = new DefaultRemoteSession(session, client, server);
             engine.addConnection(remote);
             return remote;
         } catch (RuntimeException | Error e) {

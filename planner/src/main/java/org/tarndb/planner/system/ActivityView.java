@@ -1,5 +1,6 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.storage.type.Inet;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.List;
@@ -46,9 +47,7 @@ final class ActivityView {
                 .text("state", restricted(b -> b.activity.state()))
                 .text("wait_event_type", restricted(b -> b.isIdle() ? "Client" : b.lock == null ? null : "Lock"))
                 .text("wait_event", restricted(b -> b.isIdle() ? "ClientRead" : b.lock))
-                .text(
-                        "client_addr",
-                        restricted(b -> b.activity.client().getAddress().getHostAddress()))
+                .column("client_addr inet", restricted(b -> Inet.of(b.activity.client().getAddress())))
                 .column("client_port int4", restricted(b -> b.activity.client().getPort()))
                 .timestamp("backend_start", restricted(b -> b.activity.connected()))
                 .timestamp("xact_start", restricted(b -> b.activity.transactionStart()))

@@ -33,7 +33,6 @@ final class PgCatalog {
                 pubdelete bool, pubtruncate bool, pubviaroot bool, pubgencols text;
             pg_publication_namespace: oid oid, pnpubid oid, pnnspid oid;
             pg_publication_rel: oid oid, prpubid oid, prrelid oid, prqual text, prattrs int2vector;
-            pg_range: rngtypid oid, rngsubtype oid, rngmultitypid oid, rngcollation oid;
             pg_shdescription: objoid oid, classoid oid, description text;
             pg_statistic_ext: oid oid, stxrelid oid, stxname name, stxnamespace oid, stxowner oid, stxkeys int2vector,
                 stxstattarget int2, stxkind text[]

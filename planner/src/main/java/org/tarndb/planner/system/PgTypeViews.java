@@ -1,5 +1,6 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.storage.type.RangeType;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.List;
@@ -29,7 +30,7 @@ final class PgTypeViews {
     private PgTypeViews() {}
 
     static List<ViewBuilder<?>> all() {
-        return List.of(types(), enums());
+        return List.of(types(), enums(), ranges());
     }
 
     private static ViewBuilder<?> types() {
@@ -48,6 +49,7 @@ final class PgTypeViews {
                                         ? 'c'
                                         : switch (t.type().kind().category()) {
                                             case 'E' -> 'e';
+case 'R' -> ((RangeType) t.type()).isMultirange() ? 'm' : 'r';
                                             case 'P', 'X' -> 'p';
                                             default -> 'b';
                                         })
@@ -94,7 +96,7 @@ final class PgTypeViews {
         if (TypeOids.length(type) > 0) {
             return 'p';
         }
-        return type.kind() == TypeKind.DECIMAL ? 'm' : 'x';
+        return type.kind() == TypeKind.DECIMAL || type.kind().isNetwork() ? 'm' : 'x';
     }
 
     static long collation(SqlType type) {
@@ -102,6 +104,14 @@ final class PgTypeViews {
             return C_COLLATION.oid();
         }
         return type.baseType().kind().isCharacter() ? DEFAULT_COLLATION.oid() : 0;
+    }
+
+    private static ViewBuilder<?> ranges() {
+        return view("pg_range", scan -> RangeType.all().stream())
+                .column("rngtypid oid", type -> TypeOids.of(type))
+                .column("rngsubtype oid", type -> TypeOids.of(type.subtype()))
+                .column("rngmultitypid oid", type -> TypeOids.of(type.multirangeType()))
+                .constants("rngcollation oid=0");
     }
 
     private static ViewBuilder<?> enums() {

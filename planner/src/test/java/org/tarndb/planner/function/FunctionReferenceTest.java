@@ -20,6 +20,8 @@ class FunctionReferenceTest {
     private static final int WIDTH = 120;
     private static final Map<String, String> HEADINGS = Map.ofEntries(
             Map.entry("BitStringFunctions", "Bit strings"),
+            Map.entry("NetworkFunctions", "Network addresses"),
+            Map.entry("RangeFunctions", "Ranges and multiranges"),
             Map.entry("CoreOperators", "Comparison and arithmetic"),
             Map.entry("AggregateFunctions", "Aggregate and window functions"),
             Map.entry("SystemFunctions", "Conditionals, clock and session"),

@@ -13,9 +13,13 @@ public enum PseudoType {
     ANYNONARRAY(2776),
     ANYENUM(3500),
     ANYARRAY(2277),
+    ANYRANGE(3831),
+    ANYMULTIRANGE(4537),
     ANYCOMPATIBLE(5077),
     ANYCOMPATIBLENONARRAY(5079),
-    ANYCOMPATIBLEARRAY(5078);
+    ANYCOMPATIBLEARRAY(5078),
+    ANYCOMPATIBLERANGE(5080),
+    ANYCOMPATIBLEMULTIRANGE(4538);
 
     private final int oid;
 
@@ -47,6 +51,11 @@ public enum PseudoType {
     /** Returns whether the type belongs to the {@code anycompatible} family. */
     public boolean isCompatible() {
         return compareTo(ANYCOMPATIBLE) >= 0;
+    }
+
+    /** Returns whether the type stands for a range or a multirange. */
+    public boolean isRange() {
+        return name().endsWith("RANGE");
     }
 
     public boolean isArray() {

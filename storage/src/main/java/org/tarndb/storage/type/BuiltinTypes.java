@@ -40,8 +40,8 @@ public final class BuiltinTypes {
     private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(\\d{1,9}))?\\)");
     private static final Pattern UNSUPPORTED =
             Pattern.compile("point|line|lseg|box|path|polygon|circle|tsvector|tsquery"
-                    + "|inet|cidr|macaddr8?|money|(sql)?xml|jsonpath|pg_lsn|[xct]id"
-                    + "|timetz|time with time zone|time_with_timezone|(int[48]|num|ts|tstz|date)(multi)?range"
+                    + "|money|(sql)?xml|jsonpath|pg_lsn|[xct]id"
+                    + "|timetz|time with time zone|time_with_timezone"
                     + "|reg(procedure|config)|(int2|oid)vector|aclitem");
 
     static {

@@ -60,6 +60,27 @@ final class Encodings {
         return out.toByteArray();
     }
 
+    /** Appends the row or key encoding of a nested value, delimited unless its width is fixed. */
+    static void writeElement(ByteArrayOutputStream out, SqlType type, Object value, boolean asKey) {
+        byte[] bytes = asKey ? type.encodeKey(value) : type.encode(value);
+        if (type.width() > 0) {
+            out.writeBytes(bytes);
+        } else {
+            writeDelimited(out, bytes);
+        }
+    }
+
+    static Object readElement(ByteBuffer in, SqlType type, boolean asKey) {
+        byte[] bytes;
+        if (type.width() > 0) {
+            bytes = new byte[asKey ? type.keyWidth() : type.width()];
+            in.get(bytes);
+        } else {
+            bytes = readDelimited(in);
+        }
+        return asKey ? type.decodeKey(bytes) : type.decode(bytes, 0, bytes.length);
+    }
+
     /** Encodes the sign, the exponent and the significant digits, so that the key does not depend on the scale. */
     static byte[] encodeDecimalKey(BigDecimal value) {
         if (value.signum() == 0) {

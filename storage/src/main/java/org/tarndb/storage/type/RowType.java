@@ -74,7 +74,8 @@ final class RowType extends NestedType {
             require(values.isEmpty() || text.startsWith(",", at++), text, "Too few columns.");
             StringBuilder content = new StringBuilder();
             int start = at;
-            at = readField(text, start, content);
+            at = readField(text, start, ",)", content);
+            require(at < text.length(), text, "Unexpected end of input.");
             values.add(at == start ? null : field.type().parse(content.toString(), zone));
         }
         require(text.startsWith(")", at), text, "Too many columns.");
@@ -82,26 +83,25 @@ final class RowType extends NestedType {
         return constrainFields(values, false);
     }
 
-    /** Appends the unescaped text of the field that starts at an offset, and returns the offset of its delimiter. */
-    private static int readField(String text, int start, StringBuilder content) {
+    /** Appends the unescaped text of a field, and returns the offset of its delimiter or else the text's length. */
+    static int readField(String text, int start, String delimiters, StringBuilder content) {
         boolean quoted = false;
-        for (int at = start; ; at++) {
-            require(at < text.length(), text, "Unexpected end of input.");
+        for (int at = start; at < text.length(); at++) {
             char c = text.charAt(at);
-            if (!quoted && (c == ',' || c == ')')) {
+            if (!quoted && delimiters.indexOf(c) >= 0) {
                 return at;
-            } else if (c == '\\' || (quoted && text.startsWith("\"\"", at))) {
-                require(++at < text.length(), text, "Unexpected end of input.");
-                content.append(text.charAt(at));
+            } else if ((c == '\\' && at + 1 < text.length()) || (quoted && text.startsWith("\"\"", at))) {
+                content.append(text.charAt(++at));
             } else if (c == '"') {
                 quoted = !quoted;
             } else {
                 content.append(c);
             }
         }
+        return text.length();
     }
 
-    private static int skipSpaces(String text, int start) {
+    static int skipSpaces(String text, int start) {
         int at = start;
         while (at < text.length() && isSpace(text.charAt(at))) {
             at++;

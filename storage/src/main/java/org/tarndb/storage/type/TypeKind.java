@@ -44,6 +44,27 @@ public enum TypeKind {
     BIT("bit", "bit", OBJECT, 'V', 1560, 1561, -1),
     /** {@code String} of the digits 0 and 1. */
     VARBIT("bit varying", "varbit", OBJECT, 'V', 1562, 1563, -1),
+    /** {@link Inet}. */
+    INET("inet", "inet", OBJECT, 'I', 869, 1041, -1),
+    /** {@link Inet} without bits after its prefix. */
+    CIDR("cidr", "cidr", OBJECT, 'I', 650, 651, -1),
+    /** {@code String}: the text form. */
+    MACADDR("macaddr", "macaddr", OBJECT, 'U', 829, 1040, 6),
+    /** {@code String}: the text form. */
+    MACADDR8("macaddr8", "macaddr8", OBJECT, 'U', 774, 775, 8),
+    /** {@link Multirange}, as for the following range and multirange types. */
+    INT4RANGE("int4range", "int4range", OBJECT, 'R', 3904, 3905, -1),
+    INT8RANGE("int8range", "int8range", OBJECT, 'R', 3926, 3927, -1),
+    NUMRANGE("numrange", "numrange", OBJECT, 'R', 3906, 3907, -1),
+    DATERANGE("daterange", "daterange", OBJECT, 'R', 3912, 3913, -1),
+    TSRANGE("tsrange", "tsrange", OBJECT, 'R', 3908, 3909, -1),
+    TSTZRANGE("tstzrange", "tstzrange", OBJECT, 'R', 3910, 3911, -1),
+    INT4MULTIRANGE("int4multirange", "int4multirange", OBJECT, 'R', 4451, 6150, -1),
+    INT8MULTIRANGE("int8multirange", "int8multirange", OBJECT, 'R', 4536, 6157, -1),
+    NUMMULTIRANGE("nummultirange", "nummultirange", OBJECT, 'R', 4532, 6151, -1),
+    DATEMULTIRANGE("datemultirange", "datemultirange", OBJECT, 'R', 4535, 6155, -1),
+    TSMULTIRANGE("tsmultirange", "tsmultirange", OBJECT, 'R', 4533, 6152, -1),
+    TSTZMULTIRANGE("tstzmultirange", "tstzmultirange", OBJECT, 'R', 4534, 6153, -1),
     /** {@code String}: valid JSON text, as it was entered. */
     JSON("json", "json", OBJECT, 'U', 114, 199, -1),
     /** {@code String}: the name of a cursor. */
@@ -123,6 +144,14 @@ public enum TypeKind {
 
     public boolean isBitString() {
         return this == BIT || this == VARBIT;
+    }
+
+    public boolean isNetwork() {
+        return this == INET || this == CIDR;
+    }
+
+    public boolean isMacAddress() {
+        return this == MACADDR || this == MACADDR8;
     }
 
     /** Returns whether this is DATE or one of the timestamp types. */

@@ -1,5 +1,9 @@
 package org.tarndb.storage.codec;
 
+import java.util.Arrays;
+import org.tarndb.storage.type.RangeType;
+import org.tarndb.storage.type.Multirange;
+import org.tarndb.storage.type.Inet;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.ZoneOffset;
@@ -39,6 +43,22 @@ public final class RandomValues {
             SqlType.UUID,
             SqlType.of(TypeKind.BIT),
             SqlType.of(TypeKind.VARBIT),
+            SqlType.of(TypeKind.INET),
+            SqlType.of(TypeKind.CIDR),
+            SqlType.of(TypeKind.MACADDR),
+            SqlType.of(TypeKind.MACADDR8),
+            SqlType.of(TypeKind.INT4RANGE),
+            SqlType.of(TypeKind.INT8RANGE),
+            SqlType.of(TypeKind.NUMRANGE),
+            SqlType.of(TypeKind.DATERANGE),
+            SqlType.of(TypeKind.TSRANGE),
+            SqlType.of(TypeKind.TSTZRANGE),
+            SqlType.of(TypeKind.INT4MULTIRANGE),
+            SqlType.of(TypeKind.INT8MULTIRANGE),
+            SqlType.of(TypeKind.NUMMULTIRANGE),
+            SqlType.of(TypeKind.DATEMULTIRANGE),
+            SqlType.of(TypeKind.TSMULTIRANGE),
+            SqlType.of(TypeKind.TSTZMULTIRANGE),
             SqlType.INTERVAL,
             SqlType.JSONB,
             SqlType.array(SqlType.TEXT),
@@ -59,6 +79,9 @@ public final class RandomValues {
     }
 
     public Object next(SqlType type) {
+        if (type instanceof RangeType range) {
+            return ranges(range);
+        }
         return switch (type.kind()) {
             case BOOLEAN -> random.nextBoolean();
             case SMALLINT -> integer(16);
@@ -72,6 +95,9 @@ public final class RandomValues {
             case VARCHAR, TEXT -> text();
             case BIT, VARBIT ->
                 Integer.toBinaryString(random.nextInt() >>> random.nextInt(32)).substring(1);
+            case INET -> inet();
+            case CIDR -> inet().network();
+            case MACADDR, MACADDR8 -> type.decode(Arrays.copyOf(bytes(), type.width()), 0, type.width());
             case BYTEA -> bytes();
             case INTERVAL -> new Interval(random.nextInt(-2, 2), 15 * random.nextInt(-4, 4), (Long) integer(64));
             case JSONB -> json();
@@ -82,6 +108,26 @@ public final class RandomValues {
             case UUID -> new UUID((Long) integer(64), (Long) integer(64));
             default -> throw new IllegalArgumentException();
         };
+    }
+
+    private Inet inet() {
+        int bits = random.nextBoolean() ? 32 : 128;
+        BigInteger address = new BigInteger(4, random).shiftLeft(random.nextBoolean() ? bits - 4 : random.nextInt(bits - 4));
+        return new Inet(address, bits, random.nextBoolean() ? bits - random.nextInt(2) : random.nextInt(6));
+    }
+
+    private Multirange ranges(RangeType type) {
+        SqlType subtype = type.subtype();
+        Multirange.Union union = new Multirange.Union(subtype);
+        for (int i = type.isMultirange() ? random.nextInt(4) : 1; i > 0; i--) {
+            long lower = random.nextLong(-3, 6);
+            union.add(type.range(bound(subtype, lower), random.nextBoolean(), bound(subtype, lower + random.nextInt(3)), random.nextBoolean()));
+        }
+        return union.result();
+    }
+
+    private @Nullable Object bound(SqlType subtype, long value) {
+        return random.nextInt(6) == 0 ? null : subtype.equals(SqlType.NUMERIC) ? BigDecimal.valueOf(value).setScale(random.nextInt(2)) : (Object) value;
     }
 
     private Object integer(int bits) {

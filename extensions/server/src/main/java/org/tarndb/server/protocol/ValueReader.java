@@ -1,5 +1,7 @@
 package org.tarndb.server.protocol;
 
+import org.tarndb.storage.type.RangeType;
+import org.tarndb.storage.type.Multirange;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
@@ -86,7 +88,7 @@ public final class ValueReader {
             case ARRAY -> readArray(data, type, zone);
             case ROW -> readRow(data, type, zone);
             case CHAR, VARCHAR, TEXT, JSON, ENUM, UNKNOWN, OID_ALIAS -> type.parse(readText(data), zone);
-            default -> type.receive(data);
+            default -> type instanceof RangeType range ? readRange(data, range, zone) : type.receive(data);
         };
         require(!data.hasRemaining(), type);
         return value;
@@ -156,6 +158,32 @@ public final class ValueReader {
             values.add(readElement(data, type.element(), zone));
         }
         return values;
+    }
+
+    private static Multirange readRange(ByteBuffer data, RangeType type, ZoneId zone) {
+        if (type.isMultirange()) {
+            Multirange.Union union = new Multirange.Union(type.subtype());
+            for (long i = Integer.toUnsignedLong(data.getInt()); i > 0; i--) {
+                union.add((Multirange) readNonNull(data, type.rangeType(), zone));
+            }
+            return union.result();
+        }
+        int flags = data.get();
+        return (flags & ValueWriter.RANGE_EMPTY) != 0
+                ? type.empty()
+                : type.range(
+                        (flags & ValueWriter.LOWER_INFINITE) != 0 ? null : readNonNull(data, type.subtype(), zone),
+                        (flags & ValueWriter.LOWER_INCLUSIVE) != 0,
+                        (flags & ValueWriter.UPPER_INFINITE) != 0 ? null : readNonNull(data, type.subtype(), zone),
+                        (flags & ValueWriter.UPPER_INCLUSIVE) != 0);
+    }
+
+    private static Object readNonNull(ByteBuffer data, SqlType type, ZoneId zone) {
+        Object value = readElement(data, type, zone);
+        if (value == null) {
+            throw invalid(type);
+        }
+        return value;
     }
 
     private static Object readRow(ByteBuffer data, SqlType type, ZoneId zone) {

@@ -1,5 +1,7 @@
 package org.tarndb.server.protocol;
 
+import org.tarndb.storage.type.RangeType;
+import org.tarndb.storage.type.Multirange;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.List;
@@ -22,6 +24,13 @@ public final class ValueWriter {
 
     static final int NUMERIC_NEGATIVE = 0x4000;
     static final int JSONB_VERSION = 1;
+
+    // The flags of a range
+    static final int RANGE_EMPTY = 1;
+    static final int LOWER_INCLUSIVE = 2;
+    static final int UPPER_INCLUSIVE = 4;
+    static final int LOWER_INFINITE = 8;
+    static final int UPPER_INFINITE = 16;
 
     private ValueWriter() {}
 
@@ -63,7 +72,32 @@ public final class ValueWriter {
             case ARRAY -> writeArray(out, type.element(), SqlType.elements(value), zone);
             case ROW -> writeRow(out, type.fields(), SqlType.elements(value), zone);
             case CHAR, VARCHAR, TEXT, JSON, ENUM, UNKNOWN -> out.text(type.format(value, zone));
-            default -> out.bytes(type.send(value));
+            default -> {
+                if (type instanceof RangeType range) {
+                    writeRange(out, range, (Multirange) value, zone);
+                } else {
+                    out.bytes(type.send(value));
+                }
+            }
+        }
+    }
+
+    private static void writeRange(MessageWriter out, RangeType type, Multirange value, ZoneId zone) {
+        if (type.isMultirange()) {
+            out.int32(value.size());
+            for (int i = 0; i < value.size(); i++) {
+                write(out, type.rangeType(), value.range(i), true, zone);
+            }
+        } else if (value.isEmpty()) {
+            out.int8(RANGE_EMPTY);
+        } else {
+            out.int8((value.lower().value() == null ? LOWER_INFINITE : value.lower().after() ? 0 : LOWER_INCLUSIVE)
+                    | (value.upper().value() == null ? UPPER_INFINITE : value.upper().after() ? UPPER_INCLUSIVE : 0));
+            for (Multirange.Cut bound : value.cuts()) {
+                if (bound.value() != null) {
+                    write(out, type.subtype(), bound.value(), true, zone);
+                }
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.aggregate;
 
+import org.tarndb.planner.function.builtin.BitStringFunctions;
+import org.tarndb.storage.type.Multirange;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,10 +58,11 @@ public final class Accumulators {
                     REGR_SXY -> new StatisticsAccumulator(call.function());
             case EVERY -> minMax(SqlType.BOOLEAN, -1, memory);
             case ANY -> minMax(SqlType.BOOLEAN, 1, memory);
-            case BIT_AND -> new LongReduction((a, b) -> a & b);
-            case BIT_OR -> new LongReduction((a, b) -> a | b);
-            case BIT_XOR -> new LongReduction((a, b) -> a ^ b);
-            case STRING_AGG, ARRAY_AGG, JSON_AGG, JSON_AGG_STRICT, JSON_OBJECT_AGG, JSON_OBJECT_AGG_STRICT ->
+            case BIT_AND -> bitwise(types.get(0), memory, (a, b) -> a & b);
+            case BIT_OR -> bitwise(types.get(0), memory, (a, b) -> a | b);
+            case BIT_XOR -> bitwise(types.get(0), memory, (a, b) -> a ^ b);
+            case RANGE_INTERSECT_AGG -> new ObjectReduction(types.get(0), (a, b) -> ((Multirange) a).intersect((Multirange) b), memory);
+            case STRING_AGG, RANGE_AGG, ARRAY_AGG, JSON_AGG, JSON_AGG_STRICT, JSON_OBJECT_AGG, JSON_OBJECT_AGG_STRICT ->
                 new CollectingAccumulator(call, inputTypes, context);
             case PERCENTILE_CONT,
                     PERCENTILE_DISC,
@@ -72,6 +75,12 @@ public final class Accumulators {
             case ANY_VALUE -> new ObjectReduction(types.get(0), (first, later) -> first, memory);
             case GROUPING -> throw TarnException.internal(call.function() + " has no state");
         };
+    }
+
+    private static Accumulator bitwise(SqlType argument, Reservation memory, LongBinaryOperator operator) {
+        return argument.kind().isInteger()
+                ? new LongReduction(operator)
+                : new ObjectReduction(argument, (a, b) -> BitStringFunctions.combine((String) a, (String) b, operator), memory);
     }
 
     /** Creates an accumulator for MAX if {@code sign} is 1, or for MIN if it is -1. */

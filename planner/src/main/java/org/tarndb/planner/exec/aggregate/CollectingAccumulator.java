@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.aggregate;
 
+import org.tarndb.storage.type.RangeType;
+import org.tarndb.storage.type.Multirange;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +18,7 @@ import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** The accumulator for aggregates that combine their input into a string, an array or a JSON value. */
+/** The accumulator for aggregates that combine their input into a string, an array, a multirange or a JSON value. */
 final class CollectingAccumulator extends BufferingAccumulator {
     CollectingAccumulator(AggregateCall call, List<SqlType> inputTypes, ExecutionContext context) {
         super(call, inputTypes, context);
@@ -24,7 +26,7 @@ final class CollectingAccumulator extends BufferingAccumulator {
 
     @Override
     boolean ignores(ColumnVector[] row, int position) {
-        return call.function() == AggregateFunction.STRING_AGG && row[0].isNull(position);
+        return (call.function() == AggregateFunction.STRING_AGG || call.function() == AggregateFunction.RANGE_AGG) && row[0].isNull(position);
     }
 
     @Override
@@ -35,6 +37,7 @@ final class CollectingAccumulator extends BufferingAccumulator {
         }
         return switch (call.function()) {
             case STRING_AGG -> join(rows);
+            case RANGE_AGG -> union(rows);
             case JSON_AGG -> jsonArray(rows, false);
             case JSON_AGG_STRICT -> jsonArray(rows, true);
             case JSON_OBJECT_AGG -> jsonObject(rows, false);
@@ -63,6 +66,12 @@ final class CollectingAccumulator extends BufferingAccumulator {
             bytes.writeBytes(part);
         });
         return bytes.toByteArray();
+    }
+
+    private Multirange union(List<@Nullable Object[]> rows) {
+        Multirange.Union union = new Multirange.Union(((RangeType) call.type()).subtype());
+        rows.forEach(row -> union.add((Multirange) Objects.requireNonNull(row[0])));
+        return union.result();
     }
 
     private Object jsonArray(List<@Nullable Object[]> rows, boolean strict) {

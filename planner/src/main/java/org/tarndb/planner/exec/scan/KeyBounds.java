@@ -129,6 +129,7 @@ public record KeyBounds(
             case ARRAY ->
                 Casts.isIdentity(value, part.element().kind() == TypeKind.DECIMAL ? part : part.unconstrained());
             case DATE, TIMESTAMP -> from == TypeKind.DATE || from == TypeKind.TIMESTAMP;
+            case CIDR -> from.isNetwork();
             case UNKNOWN -> false;
             default -> Casts.isIdentity(value, part.unconstrained());
         };

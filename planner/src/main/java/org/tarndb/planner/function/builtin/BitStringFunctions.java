@@ -1,6 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
-import java.util.function.IntBinaryOperator;
+import java.util.function.LongBinaryOperator;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
@@ -9,7 +9,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ResultSize;
 
 /** The functions and operators on bit strings, whose values are strings of the digits 0 and 1. */
-final class BitStringFunctions implements FunctionLibrary {
+public final class BitStringFunctions implements FunctionLibrary {
     @Override
     public void declare(Declarations d) {
         d.scalar("||(varbit, varbit) -> varbit", "Concatenates bit strings.", a -> {
@@ -24,6 +24,10 @@ final class BitStringFunctions implements FunctionLibrary {
         d.scalar(">>(bit, integer) -> bit", "Shifts right, keeping the length.", a -> shift(a.text(0), -a.integer(1)));
         d.scalar("length(bit) -> integer; bit_length(bit) -> integer", "Number of bits.", a ->
                 (long) a.text(0).length());
+        d.scalar("octet_length(bit) -> integer", "Number of bytes.", a -> (a.text(0).length() + 7L) / Byte.SIZE);
+        d.scalar("substring(bit, start integer [, count integer]) -> bit", "Extracts bits.", a -> TextFunctions.substring(a.text(0), a));
+        d.scalar("overlay(bit, new bit, start integer [, count integer]) -> bit", "Replaces bits.", a -> TextFunctions.overlay(a.text(0), a.text(1), a));
+        d.scalar("position(bit, search bit) -> integer", "Implements `position(search IN bit)`.", a -> a.text(0).isEmpty() ? 0L : TextFunctions.position(a.text(0), a.text(1), 1, a));
         d.scalar(
                 "bit_count(bit) -> bigint",
                 "Number of bits that are set.",
@@ -35,13 +39,14 @@ final class BitStringFunctions implements FunctionLibrary {
         d.scalar("set_bit(bit, integer, value integer) -> bit", "Replaces a bit.", BitStringFunctions::setBit);
     }
 
-    private static String combine(String left, String right, IntBinaryOperator operator) {
+    /** Applies an operator to each pair of bits. Throws STRING_LENGTH_MISMATCH if the lengths differ. */
+    public static String combine(String left, String right, LongBinaryOperator operator) {
         if (left.length() != right.length()) {
             throw new TarnException(ErrorCode.STRING_LENGTH_MISMATCH, "cannot combine bit strings of different sizes");
         }
         StringBuilder bits = new StringBuilder(left.length());
         for (int i = 0; i < left.length(); i++) {
-            bits.append(operator.applyAsInt(left.charAt(i), right.charAt(i)) & 1);
+            bits.append(operator.applyAsLong(left.charAt(i), right.charAt(i)) & 1);
         }
         return bits.toString();
     }

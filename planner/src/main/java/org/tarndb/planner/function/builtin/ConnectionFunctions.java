@@ -1,5 +1,8 @@
 package org.tarndb.planner.function.builtin;
 
+import java.util.function.Function;
+import java.net.InetSocketAddress;
+import org.tarndb.storage.type.Inet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -42,6 +45,8 @@ final class ConnectionFunctions implements FunctionLibrary {
         d.scalar("pg_backend_pid() -> integer", "ID of this session.", a ->
                         (long) SystemFunctions.services(a).processId())
                 .stable();
+        declareEndpoint(d, "client", ClientConnection.Activity::client);
+        declareEndpoint(d, "server", ClientConnection.Activity::server);
         d.scalar(
                         "pg_cancel_backend(pid integer) -> boolean",
                         "Cancels the statement of a network connection.",
@@ -67,6 +72,21 @@ final class ConnectionFunctions implements FunctionLibrary {
                         "Whether this node is a follower.",
                         a -> "on".equals(SystemFunctions.services(a).setting("in_hot_standby")))
                 .volatileResult();
+    }
+
+    private static void declareEndpoint(
+            Declarations d, String side, Function<ClientConnection.Activity, InetSocketAddress> endpoint) {
+        d.scalar(
+                        "inet_" + side + "_addr() -> inet; inet_" + side + "_port() -> integer",
+                        "Address and port of the " + side + ", or NULL in an embedded session.",
+                        a -> SystemFunctions.services(a).connections().stream()
+                                .filter(connection -> connection.processId() == SystemFunctions.services(a).processId())
+                                .map(connection -> endpoint.apply(connection.activity()))
+                                .<Object>map(socket -> a.resultType().kind().isNetwork() ? Inet.of(socket.getAddress()) : (Object) (long) socket.getPort())
+                                .findAny()
+                                .orElse(null))
+                .mayReturnNull()
+                .stable();
     }
 
     private static List<Long> blockingPids(Arguments a) {

@@ -77,6 +77,7 @@ final class SargableMatcher {
         Sargable sargable = null;
         if (condition instanceof Call call) {
             sargable = call.function() instanceof Intrinsic operator ? ofOperator(operator, call) : prefix(call);
+            sargable = sargable != null ? sargable : subnets(call);
         } else if (condition instanceof InSet in) {
             sargable = inList(in);
         } else if (condition instanceof AnyElement any && any.isEquality()) {
@@ -298,6 +299,24 @@ final class SargableMatcher {
             }
         }
         return result;
+    }
+
+    /** Matches a test for the subnets of a network as the range of its addresses. The call must still be checked. */
+    private @Nullable Sargable subnets(Call call) {
+        int subnet = switch (call.function().sqlName()) {
+            case "<<", "<<=" -> 0;
+            case ">>", ">>=" -> 1;
+            default -> -1;
+        };
+        Target target = subnet < 0 ? null : target(call.arguments().get(subnet));
+        if (target == null || !target.type.kind().isNetwork() || !isConstant(call.arguments().get(1 - subnet))) {
+            return null;
+        }
+        Expr network = NormalForm.of(call.arguments().get(1 - subnet));
+        Expr first = Call.of("network", network);
+        Expr last = Call.of("set_masklen", Call.of("broadcast", network), new Literal(SqlType.INTEGER, -1L));
+        boolean known = network instanceof Literal;
+        return inexact(target, new Interval(known ? fold(first) : first, true, known ? fold(last) : last, true));
     }
 
     /** Matches LIKE or {@code starts_with} as the range of strings with a prefix. The call must still be checked. */

@@ -1,0 +1,270 @@
+package org.tarndb.storage.type;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Multirange.Cut;
+
+/** The range and multirange types. Both use {@link Multirange} values and the same encodings. */
+public final class RangeType extends SqlType {
+    private static final String EMPTY = "empty";
+
+    private final SqlType subtype;
+    private final TypeKind range;
+    private final TypeKind multirange;
+
+    RangeType(TypeKind kind, TypeKind subtype, TypeKind range, TypeKind multirange) {
+        super(kind);
+        this.subtype = of(subtype);
+        this.range = range;
+        this.multirange = multirange;
+    }
+
+    /** Returns the range types, without the multirange types. */
+    public static List<RangeType> all() {
+        List<RangeType> types = new ArrayList<>();
+        for (TypeKind kind : TypeKind.values()) {
+            if (kind.category() == 'R' && of(kind) instanceof RangeType type && !type.isMultirange()) {
+                types.add(type);
+            }
+        }
+        return types;
+    }
+
+    /** Returns the type of the bounds. */
+    public SqlType subtype() {
+        return subtype;
+    }
+
+    public boolean isMultirange() {
+        return kind() == multirange;
+    }
+
+    /** Returns the range type with the same subtype. */
+    public SqlType rangeType() {
+        return of(range);
+    }
+
+    /** Returns the multirange type with the same subtype. */
+    public SqlType multirangeType() {
+        return of(multirange);
+    }
+
+    public Multirange empty() {
+        return new Multirange(subtype, List.of());
+    }
+
+    /**
+     * Returns a range in canonical form. A null bound is infinite.
+     *
+     * @throws TarnException a data exception if the bounds are reversed, or if the canonical form overflows
+     */
+    public Multirange range(
+            @Nullable Object lower, boolean lowerInclusive, @Nullable Object upper, boolean upperInclusive) {
+        if (lower != null && upper != null && subtype.compare(lower, upper) > 0) {
+            throw new TarnException(
+                    ErrorCode.DATA_EXCEPTION, "range lower bound must be less than or equal to range upper bound");
+        }
+        Cut start = new Cut(lower, lower != null && !lowerInclusive);
+        Cut end = new Cut(upper, upper == null || upperInclusive);
+        if (start.compare(end, subtype) < 0) {
+            start = canonical(start);
+            end = canonical(end);
+        }
+        return start.compare(end, subtype) < 0 ? new Multirange(subtype, List.of(start, end)) : empty();
+    }
+
+    /** Replaces the position after an integer or a finite date by the position before its successor. */
+    private Cut canonical(Cut cut) {
+        if (!cut.after() || !(cut.value() instanceof Long value)) {
+            return cut;
+        }
+        if (subtype.kind() == TypeKind.DATE && DateTimes.isFiniteDate(value)) {
+            return new Cut(DateTimes.checkDay(value + 1), false);
+        }
+        if (!subtype.kind().isInteger()) {
+            return cut;
+        }
+        if (value == Numbers.max(subtype.kind())) {
+            throw new TarnException(ErrorCode.NUMERIC_OUT_OF_RANGE, subtype + " out of range");
+        }
+        return new Cut(value + 1, false);
+    }
+
+    @Override
+    Object input(String text, ZoneId zone) {
+        Parser parser = new Parser(text, zone);
+        return isMultirange() ? parser.multirange() : parser.range(true);
+    }
+
+    private final class Parser {
+        private final String text;
+        private final ZoneId zone;
+        private int at;
+
+        Parser(String text, ZoneId zone) {
+            this.text = text;
+            this.zone = zone;
+        }
+
+        Multirange multirange() {
+            require(accept("{"), "Missing left brace.");
+            Multirange.Union union = new Multirange.Union(subtype);
+            if (!accept("}")) {
+                do {
+                    union.add(range(false));
+                } while (accept(","));
+                require(accept("}"), "Expected comma or end of multirange.");
+            }
+            requireEnd();
+            return union.result();
+        }
+
+        Multirange range(boolean isWholeText) {
+            boolean isEmpty = accept(EMPTY);
+            boolean lowerInclusive = !isEmpty && accept("[");
+            require(isEmpty || lowerInclusive || accept("("), "Missing left parenthesis or bracket.");
+            String lower = isEmpty ? null : bound();
+            require(isEmpty || accept(","), "Missing comma after lower bound.");
+            String upper = isEmpty ? null : bound();
+            boolean upperInclusive = !isEmpty && accept("]");
+            require(isEmpty || upperInclusive || accept(")"), "Too many commas.");
+            if (isWholeText) {
+                requireEnd();
+            }
+            return isEmpty ? empty() : RangeType.this.range(value(lower), lowerInclusive, value(upper), upperInclusive);
+        }
+
+        private @Nullable String bound() {
+            StringBuilder content = new StringBuilder();
+            int start = at;
+            at = RowType.readField(text, start, ",)]", content);
+            require(at < text.length(), "Unexpected end of input.");
+            return at == start ? null : content.toString();
+        }
+
+        private @Nullable Object value(@Nullable String bound) {
+            return bound == null ? null : subtype.parse(bound, zone);
+        }
+
+        private boolean accept(String token) {
+            at = RowType.skipSpaces(text, at);
+            boolean found = text.regionMatches(true, at, token, 0, token.length());
+            at += found ? token.length() : 0;
+            return found;
+        }
+
+        private void requireEnd() {
+            require(RowType.skipSpaces(text, at) == text.length(), "Junk after the end of the value.");
+        }
+
+        private void require(boolean condition, String detail) {
+            if (!condition) {
+                throw new TarnException(
+                                ErrorCode.INVALID_TEXT_REPRESENTATION,
+                                "malformed " + (isMultirange() ? "multirange" : "range") + " literal: "
+                                        + Casts.quote(text))
+                        .withDetail(detail);
+            }
+        }
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone) {
+        List<Cut> cuts = ((Multirange) value).cuts();
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < cuts.size(); i++) {
+            Cut cut = cuts.get(i);
+            String bound = cut.value() == null ? "" : subtype.format(cut.value(), zone);
+            text.append(i == 0 ? "" : ",");
+            text.append(i % 2 == 1 ? "" : cut.value() == null || cut.after() ? "(" : "[");
+            // A space is the only special character that the subtypes print.
+            ResultSize.append(text, bound.contains(" ") ? '"' + bound + '"' : bound);
+            text.append(i % 2 == 0 ? "" : cut.value() != null && cut.after() ? "]" : ")");
+        }
+        return isMultirange() ? "{" + text + "}" : cuts.isEmpty() ? EMPTY : text.toString();
+    }
+
+    @Override
+    public boolean dependsOnZone() {
+        return subtype.dependsOnZone();
+    }
+
+    @Override
+    boolean canConvert(SqlType from) {
+        return from.kind() == kind() || from.kind() == range;
+    }
+
+    @Override
+    public int compare(Object a, Object b) {
+        return ((Multirange) a).compareTo((Multirange) b);
+    }
+
+    @Override
+    public Object hashKey(Object value) {
+        List<Cut> keys = new ArrayList<>();
+        for (Cut cut : ((Multirange) value).cuts()) {
+            keys.add(cut.value() == null ? cut : new Cut(subtype.hashKey(cut.value()), cut.after()));
+        }
+        return keys;
+    }
+
+    @Override
+    public long heapBytes(Object value) {
+        return ((Multirange) value).heapBytes();
+    }
+
+    @Override
+    public byte[] encode(Object value) {
+        return write(value, false);
+    }
+
+    @Override
+    public Object decode(byte[] bytes, int from, int to) {
+        return read(ByteBuffer.wrap(bytes, from, to - from), false);
+    }
+
+    @Override
+    public byte[] encodeKey(Object value) {
+        return write(value, true);
+    }
+
+    @Override
+    public Object decodeKey(byte[] key) {
+        return read(ByteBuffer.wrap(key), true);
+    }
+
+    @Override
+    public boolean hasLosslessKey() {
+        return subtype.hasLosslessKey();
+    }
+
+    private byte[] write(Object value, boolean asKey) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (Cut cut : ((Multirange) value).cuts()) {
+            out.write(2 + cut.infinity());
+            if (cut.value() != null) {
+                Encodings.writeElement(out, subtype, cut.value(), asKey);
+                out.write(cut.after() ? 2 : 1);
+            }
+        }
+        return out.toByteArray();
+    }
+
+    private Multirange read(ByteBuffer in, boolean asKey) {
+        List<Cut> cuts = new ArrayList<>(2);
+        while (in.hasRemaining()) {
+            int infinity = in.get() - 2;
+            cuts.add(
+                    infinity != 0
+                            ? new Cut(null, infinity > 0)
+                            : new Cut(Encodings.readElement(in, subtype, asKey), in.get() == 2));
+        }
+        return new Multirange(subtype, cuts);
+    }
+}
