@@ -15,7 +15,9 @@ SELECT length(B'101'), bit_count(B'101'), get_bit(B'100', 0), set_bit(B'100', 2,
 SELECT get_bit(B'100', 3);
 --> ERROR 2202E
 SELECT substring(B'110010' FROM 2 FOR 3)::text, overlay(B'0000' PLACING B'11' FROM 2)::text, position(B'01' IN B'1101'), position(B'' IN B''), octet_length(X'FFF');
+--> 100|0110|3|0|2
 SELECT bit_and(b)::text, bit_or(b)::text, bit_xor(b)::text FROM (VALUES (B'110'), (NULL), (B'011')) t (b);
+--> 010|111|101
 CREATE TABLE t (id bit(9) PRIMARY KEY, v bit varying(4), CHECK (v <> B'1111'));
 CREATE INDEX ON t (v);
 INSERT INTO t VALUES (B'100000001', B'10'), ('000000001', '1'), (7::bit(9), B''), (8::bit(9), '0111');

@@ -197,3 +197,11 @@ CREATE INDEX ON item (at);
 /* 1 */ SELECT note FROM orders WHERE code = <<'c7'|'c7 '>>::text;
 /* 1 */ SELECT note FROM orders WHERE phone = <<'57'>>::char(8);
 /* 1 */ SELECT note FROM orders WHERE email = <<'user5@example.com'>>::char(30);
+
+-- The subnets of a network
+CREATE TABLE visitor (address inet, network cidr);
+INSERT INTO visitor SELECT inet '10.0.0.0' + i, inet '10.0.0.0' + i FROM generate_series(0, 999) i;
+CREATE INDEX ON visitor (address);
+CREATE INDEX ON visitor (network);
+/* 16 */ SELECT * FROM visitor WHERE address <<= '10.0.1.5/28';
+/* 16 */ SELECT * FROM visitor WHERE '10.0.1.0/28' >> network;

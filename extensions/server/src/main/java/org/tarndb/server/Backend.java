@@ -90,7 +90,8 @@ final class Backend {
     }
 
     private void serve(Handshake.Login login) throws IOException {
-        RemoteSession opened = listener.host().openRemoteSession(login.user(), transport.client(), transport.server(), this::terminate);
+        RemoteSession opened = listener.host()
+                .openRemoteSession(login.user(), transport.client(), transport.server(), this::terminate);
         session = opened;
         // A client can prolong the exchange until its password has changed or its name belongs to another user.
         ScramVerifier current = listener.passwordVerifier(login.user());

@@ -1,6 +1,5 @@
 package org.tarndb.server;
 
-import org.tarndb.storage.type.RangeType;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.ByteArrayInputStream;
@@ -15,6 +14,7 @@ import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
 import org.tarndb.server.protocol.ValueReader;
 import org.tarndb.server.protocol.ValueWriter;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 
 /** Fails for a type that lacks a binary format. The client tests compare the formats with PostgreSQL's. */

@@ -189,7 +189,10 @@ class SecurityTest {
 
             @Override
             public RemoteSession openRemoteSession(
-                    String user, InetSocketAddress client, InetSocketAddress server, Consumer<TarnException> onTerminate) {
+                    String user,
+                    InetSocketAddress client,
+                    InetSocketAddress server,
+                    Consumer<TarnException> onTerminate) {
                 throw new AssertionError();
             }
         };

@@ -1,14 +1,13 @@
 package org.tarndb.jdbc.convert;
 
-import java.net.UnknownHostException;
-import java.net.InetAddress;
-import org.tarndb.storage.type.Inet;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.sql.Blob;
 import java.sql.Clob;
@@ -47,6 +46,7 @@ import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Inet;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;

@@ -1,7 +1,5 @@
 package org.tarndb.jdbc.convert;
 
-import java.net.InetAddress;
-import org.tarndb.storage.type.Inet;
 import static java.lang.reflect.Array.get;
 import static java.lang.reflect.Array.getLength;
 
@@ -11,6 +9,7 @@ import java.io.Reader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.net.InetAddress;
 import java.net.URL;
 import java.sql.Array;
 import java.sql.Blob;
@@ -43,6 +42,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Inet;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;

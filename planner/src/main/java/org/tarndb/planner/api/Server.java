@@ -32,6 +32,7 @@ public interface Server extends AutoCloseable {
          *
          * @param onTerminate a non-blocking callback that receives the reason when any thread ends the session
          */
-        RemoteSession openRemoteSession(String user, InetSocketAddress client, InetSocketAddress server, Consumer<TarnException> onTerminate);
+        RemoteSession openRemoteSession(
+                String user, InetSocketAddress client, InetSocketAddress server, Consumer<TarnException> onTerminate);
     }
 }

@@ -110,7 +110,7 @@ public final class PgObjects {
                 if (type != PseudoType.RECORD) {
                     ObjectName name = new ObjectName(Catalog.PG_CATALOG, type.sqlName());
                     int length = type.isArray() || type.isRange() ? -1 : 4;
-types.add(new PgType(type.oid(), name, SqlType.UNKNOWN, length, 0, null, null));
+                    types.add(new PgType(type.oid(), name, SqlType.UNKNOWN, length, 0, null, null));
                 }
             }
             relationsByKey.putAll(relations.stream().collect(groupingBy(PgRelation::oid)));

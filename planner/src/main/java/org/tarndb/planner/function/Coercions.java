@@ -76,7 +76,7 @@ public final class Coercions {
         if (from == TypeKind.UNKNOWN
                 || (from.isCharacter() && to.isCharacter())
                 || (from.isBitString() && to.isBitString())
-|| (from.isMacAddress() && to.isMacAddress())
+                || (from.isMacAddress() && to.isMacAddress())
                 || (from == TypeKind.OID_ALIAS && to == TypeKind.BIGINT)) {
             return Context.IMPLICIT;
         }
@@ -164,9 +164,9 @@ public final class Coercions {
         if (kind.isDateTime() || kind == TypeKind.TIME) {
             return TypeKind.TIMESTAMP_WITH_TIME_ZONE;
         }
-if (kind.isNetwork()) {
-return TypeKind.INET;
-}
+        if (kind.isNetwork()) {
+            return TypeKind.INET;
+        }
         return kind.isCharacter() ? TypeKind.TEXT : kind.isBitString() ? TypeKind.VARBIT : kind;
     }
 }

@@ -50,9 +50,9 @@ public record ComparisonType(SqlType target) {
             boolean padded = (a == TypeKind.CHAR || b == TypeKind.CHAR) && a != TypeKind.TEXT && b != TypeKind.TEXT;
             return padded ? SqlType.BPCHAR : SqlType.TEXT;
         }
-if (a.isNetwork() && b.isNetwork()) {
-return SqlType.of(TypeKind.INET);
-}
+        if (a.isNetwork() && b.isNetwork()) {
+            return SqlType.of(TypeKind.INET);
+        }
         if (a.isBitString() && b.isBitString()) {
             return SqlType.of(TypeKind.VARBIT);
         }

@@ -1,9 +1,9 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.type.RangeType;
 import java.util.List;
 import java.util.Locale;
 import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -55,14 +55,15 @@ sealed interface DeclaredType {
         }
 
         boolean accepts(SqlType type) {
- TypeKind kind = type.kind();
+            TypeKind kind = type.kind();
             return switch (this) {
                 case ANY, ANYELEMENT, ANYCOMPATIBLE -> true;
                 case ANYNONARRAY, ANYCOMPATIBLENONARRAY -> kind != TypeKind.ARRAY;
                 case RECORD -> kind == TypeKind.ROW;
                 case ANYENUM -> kind == TypeKind.ENUM;
                 case ANYARRAY, ANYCOMPATIBLEARRAY -> kind == TypeKind.ARRAY;
-                case ANYRANGE, ANYMULTIRANGE, ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> type instanceof RangeType range && range.isMultirange() == isMultirange();
+                case ANYRANGE, ANYMULTIRANGE, ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE ->
+                    type instanceof RangeType range && range.isMultirange() == isMultirange();
             };
         }
     }

@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.type.RangeType;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +15,7 @@ import org.tarndb.planner.function.DeclaredType.Pseudo;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -98,7 +98,8 @@ final class OverloadResolver {
         SqlType common = Coercions.findCommonType(polymorphicInputs(signature, true));
         return identical.stream().distinct().count() <= 1
                 && common != null
-                && rangeInputs(signature, true).stream().allMatch(range -> range.subtype().equals(common));
+                && rangeInputs(signature, true).stream()
+                        .allMatch(range -> range.subtype().equals(common));
     }
 
     /** Returns the known types at the range parameters of one family. Ranges are never converted to a common type. */
@@ -125,10 +126,10 @@ final class OverloadResolver {
                     && !isUnknown(i)) {
                 SqlType type = types.get(i).unconstrained();
                 if (pseudo.isRange() && type instanceof RangeType range) {
-inputs.add(range.subtype());
-} else {
-inputs.add(pseudo.isArray() && type.kind() == TypeKind.ARRAY ? type.element() : type);
-}
+                    inputs.add(range.subtype());
+                } else {
+                    inputs.add(pseudo.isArray() && type.kind() == TypeKind.ARRAY ? type.element() : type);
+                }
             }
         }
         return inputs;
@@ -300,7 +301,9 @@ inputs.add(pseudo.isArray() && type.kind() == TypeKind.ARRAY ? type.element() : 
                     ErrorCode.DATATYPE_MISMATCH, "could not determine polymorphic type because input has type unknown");
         }
         if (pseudo.isRange()) {
-            return pseudo.isMultirange() ? ranges.get(0).multirangeType() : ranges.get(0).rangeType();
+            return pseudo.isMultirange()
+                    ? ranges.get(0).multirangeType()
+                    : ranges.get(0).rangeType();
         }
         SqlType element = Coercions.commonType(name, inputs);
         if (pseudo.isArray()

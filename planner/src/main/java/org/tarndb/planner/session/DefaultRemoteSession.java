@@ -63,7 +63,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         this.objects = session.objects();
         this.user = session.identity().sessionUser();
         this.client = client;
-this.server = server;
+        this.server = server;
         this.clock = session.engine().database().env().clock();
         this.connected = clock.now();
         this.idleStart = connected;
@@ -357,7 +357,7 @@ this.server = server;
         return new Activity(
                 session.settings().applicationName(),
                 client,
- server,
+                server,
                 connected,
                 transactionStart,
                 started,

@@ -33,7 +33,8 @@ record ServerHost(SqlEngine engine, ExternalAccess access, Map<String, String> s
     }
 
     @Override
-    public RemoteSession openRemoteSession(String user, InetSocketAddress client, InetSocketAddress server, Consumer<TarnException> onTerminate) {
+    public RemoteSession openRemoteSession(
+            String user, InetSocketAddress client, InetSocketAddress server, Consumer<TarnException> onTerminate) {
         DefaultSession session = openSession();
         try {
             sessionDefaults.forEach(session.settings()::setDefault);

@@ -1,6 +1,5 @@
 package org.tarndb.planner.system;
 
-import org.tarndb.storage.type.Inet;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.List;
@@ -12,6 +11,7 @@ import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.type.Inet;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.LockStatus;
 
@@ -47,7 +47,9 @@ final class ActivityView {
                 .text("state", restricted(b -> b.activity.state()))
                 .text("wait_event_type", restricted(b -> b.isIdle() ? "Client" : b.lock == null ? null : "Lock"))
                 .text("wait_event", restricted(b -> b.isIdle() ? "ClientRead" : b.lock))
-                .column("client_addr inet", restricted(b -> Inet.of(b.activity.client().getAddress())))
+                .column(
+                        "client_addr inet",
+                        restricted(b -> Inet.of(b.activity.client().getAddress())))
                 .column("client_port int4", restricted(b -> b.activity.client().getPort()))
                 .timestamp("backend_start", restricted(b -> b.activity.connected()))
                 .timestamp("xact_start", restricted(b -> b.activity.transactionStart()))

@@ -1,6 +1,5 @@
 package org.tarndb.planner.system;
 
-import org.tarndb.storage.type.RangeType;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.List;
@@ -16,6 +15,7 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -49,7 +49,7 @@ final class PgTypeViews {
                                         ? 'c'
                                         : switch (t.type().kind().category()) {
                                             case 'E' -> 'e';
-case 'R' -> ((RangeType) t.type()).isMultirange() ? 'm' : 'r';
+                                            case 'R' -> ((RangeType) t.type()).isMultirange() ? 'm' : 'r';
                                             case 'P', 'X' -> 'p';
                                             default -> 'b';
                                         })

@@ -55,7 +55,9 @@ public record Inet(BigInteger address, int bits, int prefix) implements Comparab
 
     /** Returns the number of leading bits that belong to both prefixes and are equal. The families must be the same. */
     public int commonPrefix(Inet other) {
-        return Math.min(Math.min(prefix, other.prefix), bits - address.xor(other.address).bitLength());
+        return Math.min(
+                Math.min(prefix, other.prefix),
+                bits - address.xor(other.address).bitLength());
     }
 
     /** Returns whether the other network is equal to this one or a subnet of it. */

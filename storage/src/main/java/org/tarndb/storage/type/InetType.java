@@ -97,7 +97,10 @@ final class InetType extends SqlType {
             return null;
         }
         return Inet.of(
-                ByteBuffer.allocate(size).put(head).put(size - tail.length, tail).array(),
+                ByteBuffer.allocate(size)
+                        .put(head)
+                        .put(size - tail.length, tail)
+                        .array(),
                 parts.group(4) == null ? Inet.IPV6_BITS : Integer.parseInt(parts.group(4)));
     }
 

@@ -155,12 +155,18 @@ public abstract class SqlType {
             case BIT, VARBIT -> new BitType(kind, precision);
             case INET, CIDR -> new InetType(kind);
             case MACADDR, MACADDR8 -> new MacAddressType(kind);
-            case INT4RANGE, INT4MULTIRANGE -> new RangeType(kind, TypeKind.INTEGER, TypeKind.INT4RANGE, TypeKind.INT4MULTIRANGE);
-            case INT8RANGE, INT8MULTIRANGE -> new RangeType(kind, TypeKind.BIGINT, TypeKind.INT8RANGE, TypeKind.INT8MULTIRANGE);
-            case NUMRANGE, NUMMULTIRANGE -> new RangeType(kind, TypeKind.DECIMAL, TypeKind.NUMRANGE, TypeKind.NUMMULTIRANGE);
-            case DATERANGE, DATEMULTIRANGE -> new RangeType(kind, TypeKind.DATE, TypeKind.DATERANGE, TypeKind.DATEMULTIRANGE);
-            case TSRANGE, TSMULTIRANGE -> new RangeType(kind, TypeKind.TIMESTAMP, TypeKind.TSRANGE, TypeKind.TSMULTIRANGE);
-            case TSTZRANGE, TSTZMULTIRANGE -> new RangeType(kind, TypeKind.TIMESTAMP_WITH_TIME_ZONE, TypeKind.TSTZRANGE, TypeKind.TSTZMULTIRANGE);
+            case INT4RANGE, INT4MULTIRANGE ->
+                new RangeType(kind, TypeKind.INTEGER, TypeKind.INT4RANGE, TypeKind.INT4MULTIRANGE);
+            case INT8RANGE, INT8MULTIRANGE ->
+                new RangeType(kind, TypeKind.BIGINT, TypeKind.INT8RANGE, TypeKind.INT8MULTIRANGE);
+            case NUMRANGE, NUMMULTIRANGE ->
+                new RangeType(kind, TypeKind.DECIMAL, TypeKind.NUMRANGE, TypeKind.NUMMULTIRANGE);
+            case DATERANGE, DATEMULTIRANGE ->
+                new RangeType(kind, TypeKind.DATE, TypeKind.DATERANGE, TypeKind.DATEMULTIRANGE);
+            case TSRANGE, TSMULTIRANGE ->
+                new RangeType(kind, TypeKind.TIMESTAMP, TypeKind.TSRANGE, TypeKind.TSMULTIRANGE);
+            case TSTZRANGE, TSTZMULTIRANGE ->
+                new RangeType(kind, TypeKind.TIMESTAMP_WITH_TIME_ZONE, TypeKind.TSTZRANGE, TypeKind.TSTZMULTIRANGE);
             case UUID -> new UuidType();
             case OID_ALIAS -> new OidAliasType(OidAlias.values()[scale]);
             case REFCURSOR -> new RefcursorType();

@@ -1,20 +1,20 @@
 package org.tarndb.storage.codec;
 
-import java.util.Arrays;
-import org.tarndb.storage.type.RangeType;
-import org.tarndb.storage.type.Multirange;
-import org.tarndb.storage.type.Inet;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.Inet;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Json;
+import org.tarndb.storage.type.Multirange;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -112,7 +112,8 @@ public final class RandomValues {
 
     private Inet inet() {
         int bits = random.nextBoolean() ? 32 : 128;
-        BigInteger address = new BigInteger(4, random).shiftLeft(random.nextBoolean() ? bits - 4 : random.nextInt(bits - 4));
+        BigInteger address =
+                new BigInteger(4, random).shiftLeft(random.nextBoolean() ? bits - 4 : random.nextInt(bits - 4));
         return new Inet(address, bits, random.nextBoolean() ? bits - random.nextInt(2) : random.nextInt(6));
     }
 
@@ -121,13 +122,21 @@ public final class RandomValues {
         Multirange.Union union = new Multirange.Union(subtype);
         for (int i = type.isMultirange() ? random.nextInt(4) : 1; i > 0; i--) {
             long lower = random.nextLong(-3, 6);
-            union.add(type.range(bound(subtype, lower), random.nextBoolean(), bound(subtype, lower + random.nextInt(3)), random.nextBoolean()));
+            union.add(type.range(
+                    bound(subtype, lower),
+                    random.nextBoolean(),
+                    bound(subtype, lower + random.nextInt(3)),
+                    random.nextBoolean()));
         }
         return union.result();
     }
 
     private @Nullable Object bound(SqlType subtype, long value) {
-        return random.nextInt(6) == 0 ? null : subtype.equals(SqlType.NUMERIC) ? BigDecimal.valueOf(value).setScale(random.nextInt(2)) : (Object) value;
+        return random.nextInt(6) == 0
+                ? null
+                : subtype.equals(SqlType.NUMERIC)
+                        ? BigDecimal.valueOf(value).setScale(random.nextInt(2))
+                        : (Object) value;
     }
 
     private Object integer(int bits) {

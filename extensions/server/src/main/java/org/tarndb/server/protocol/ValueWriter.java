@@ -1,7 +1,5 @@
 package org.tarndb.server.protocol;
 
-import org.tarndb.storage.type.RangeType;
-import org.tarndb.storage.type.Multirange;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.List;
@@ -9,7 +7,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.Multirange;
 import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
@@ -91,8 +91,12 @@ public final class ValueWriter {
         } else if (value.isEmpty()) {
             out.int8(RANGE_EMPTY);
         } else {
-            out.int8((value.lower().value() == null ? LOWER_INFINITE : value.lower().after() ? 0 : LOWER_INCLUSIVE)
-                    | (value.upper().value() == null ? UPPER_INFINITE : value.upper().after() ? UPPER_INCLUSIVE : 0));
+            out.int8((value.lower().value() == null
+                            ? LOWER_INFINITE
+                            : value.lower().after() ? 0 : LOWER_INCLUSIVE)
+                    | (value.upper().value() == null
+                            ? UPPER_INFINITE
+                            : value.upper().after() ? UPPER_INCLUSIVE : 0));
             for (Multirange.Cut bound : value.cuts()) {
                 if (bound.value() != null) {
                     write(out, type.subtype(), bound.value(), true, zone);

@@ -252,7 +252,8 @@ public record CreateRoutinePlan(
                                 .map(Parameter::pseudo)
                                 .anyMatch(input -> input != null
                                         && input.isPolymorphic()
-                                        && input.isCompatible() == pseudo.isCompatible() && (input.isRange() || !pseudo.isRange())),
+                                        && input.isCompatible() == pseudo.isCompatible()
+                                        && (input.isRange() || !pseudo.isRange())),
                         "cannot determine result data type");
                 require(
                         routine.form() == Form.STRING,

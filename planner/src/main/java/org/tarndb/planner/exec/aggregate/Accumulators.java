@@ -1,7 +1,5 @@
 package org.tarndb.planner.exec.aggregate;
 
-import org.tarndb.planner.function.builtin.BitStringFunctions;
-import org.tarndb.storage.type.Multirange;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,10 +12,12 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.Decimals;
+import org.tarndb.planner.function.builtin.BitStringFunctions;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Multirange;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -61,7 +61,8 @@ public final class Accumulators {
             case BIT_AND -> bitwise(types.get(0), memory, (a, b) -> a & b);
             case BIT_OR -> bitwise(types.get(0), memory, (a, b) -> a | b);
             case BIT_XOR -> bitwise(types.get(0), memory, (a, b) -> a ^ b);
-            case RANGE_INTERSECT_AGG -> new ObjectReduction(types.get(0), (a, b) -> ((Multirange) a).intersect((Multirange) b), memory);
+            case RANGE_INTERSECT_AGG ->
+                new ObjectReduction(types.get(0), (a, b) -> ((Multirange) a).intersect((Multirange) b), memory);
             case STRING_AGG, RANGE_AGG, ARRAY_AGG, JSON_AGG, JSON_AGG_STRICT, JSON_OBJECT_AGG, JSON_OBJECT_AGG_STRICT ->
                 new CollectingAccumulator(call, inputTypes, context);
             case PERCENTILE_CONT,
@@ -80,7 +81,8 @@ public final class Accumulators {
     private static Accumulator bitwise(SqlType argument, Reservation memory, LongBinaryOperator operator) {
         return argument.kind().isInteger()
                 ? new LongReduction(operator)
-                : new ObjectReduction(argument, (a, b) -> BitStringFunctions.combine((String) a, (String) b, operator), memory);
+                : new ObjectReduction(
+                        argument, (a, b) -> BitStringFunctions.combine((String) a, (String) b, operator), memory);
     }
 
     /** Creates an accumulator for MAX if {@code sign} is 1, or for MIN if it is -1. */

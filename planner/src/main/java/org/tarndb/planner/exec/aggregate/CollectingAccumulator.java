@@ -1,7 +1,5 @@
 package org.tarndb.planner.exec.aggregate;
 
-import org.tarndb.storage.type.RangeType;
-import org.tarndb.storage.type.Multirange;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Objects;
@@ -14,6 +12,8 @@ import org.tarndb.planner.function.builtin.JsonWriter;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.ArrayBuilder;
 import org.tarndb.storage.type.Json;
+import org.tarndb.storage.type.Multirange;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -26,7 +26,8 @@ final class CollectingAccumulator extends BufferingAccumulator {
 
     @Override
     boolean ignores(ColumnVector[] row, int position) {
-        return (call.function() == AggregateFunction.STRING_AGG || call.function() == AggregateFunction.RANGE_AGG) && row[0].isNull(position);
+        return (call.function() == AggregateFunction.STRING_AGG || call.function() == AggregateFunction.RANGE_AGG)
+                && row[0].isNull(position);
     }
 
     @Override

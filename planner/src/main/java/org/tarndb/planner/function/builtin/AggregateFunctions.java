@@ -38,16 +38,28 @@ final class AggregateFunctions implements FunctionLibrary {
                 "bool_and every(boolean) -> boolean", "Tests whether all values are true.", AggregateFunction.EVERY);
         d.aggregate("bool_or(boolean) -> boolean", "Tests whether any value is true.", AggregateFunction.ANY);
         d.aggregate(
-                "bit_and(T) -> T for smallint, integer, bigint, bit", "Returns the bitwise AND.", AggregateFunction.BIT_AND);
+                "bit_and(T) -> T for smallint, integer, bigint, bit",
+                "Returns the bitwise AND.",
+                AggregateFunction.BIT_AND);
         d.aggregate(
-                "bit_or(T) -> T for smallint, integer, bigint, bit", "Returns the bitwise OR.", AggregateFunction.BIT_OR);
+                "bit_or(T) -> T for smallint, integer, bigint, bit",
+                "Returns the bitwise OR.",
+                AggregateFunction.BIT_OR);
         d.aggregate(
-                "bit_xor(T) -> T for smallint, integer, bigint, bit", "Returns the bitwise XOR.", AggregateFunction.BIT_XOR);
+                "bit_xor(T) -> T for smallint, integer, bigint, bit",
+                "Returns the bitwise XOR.",
+                AggregateFunction.BIT_XOR);
     }
 
     private static void declareCollecting(Declarations d) {
-        d.aggregate("range_agg(T) -> anymultirange for anyrange, anymultirange", "Returns the union of the non-null values.", AggregateFunction.RANGE_AGG);
-        d.aggregate("range_intersect_agg(T) -> T for anyrange, anymultirange", "Returns the intersection of the non-null values.", AggregateFunction.RANGE_INTERSECT_AGG);
+        d.aggregate(
+                "range_agg(T) -> anymultirange for anyrange, anymultirange",
+                "Returns the union of the non-null values.",
+                AggregateFunction.RANGE_AGG);
+        d.aggregate(
+                "range_intersect_agg(T) -> T for anyrange, anymultirange",
+                "Returns the intersection of the non-null values.",
+                AggregateFunction.RANGE_INTERSECT_AGG);
         d.aggregate(
                 "string_agg(T, delimiter T) -> T for text, bytea",
                 "Concatenates the non-null values.",

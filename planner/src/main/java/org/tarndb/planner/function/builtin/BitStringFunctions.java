@@ -24,10 +24,22 @@ public final class BitStringFunctions implements FunctionLibrary {
         d.scalar(">>(bit, integer) -> bit", "Shifts right, keeping the length.", a -> shift(a.text(0), -a.integer(1)));
         d.scalar("length(bit) -> integer; bit_length(bit) -> integer", "Number of bits.", a ->
                 (long) a.text(0).length());
-        d.scalar("octet_length(bit) -> integer", "Number of bytes.", a -> (a.text(0).length() + 7L) / Byte.SIZE);
-        d.scalar("substring(bit, start integer [, count integer]) -> bit", "Extracts bits.", a -> TextFunctions.substring(a.text(0), a));
-        d.scalar("overlay(bit, new bit, start integer [, count integer]) -> bit", "Replaces bits.", a -> TextFunctions.overlay(a.text(0), a.text(1), a));
-        d.scalar("position(bit, search bit) -> integer", "Implements `position(search IN bit)`.", a -> a.text(0).isEmpty() ? 0L : TextFunctions.position(a.text(0), a.text(1), 1, a));
+        d.scalar(
+                "octet_length(bit) -> integer",
+                "Number of bytes.",
+                a -> (a.text(0).length() + 7L) / Byte.SIZE);
+        d.scalar(
+                "substring(bit, start integer [, count integer]) -> bit",
+                "Extracts bits.",
+                a -> TextFunctions.substring(a.text(0), a));
+        d.scalar(
+                "overlay(bit, new bit, start integer [, count integer]) -> bit",
+                "Replaces bits.",
+                a -> TextFunctions.overlay(a.text(0), a.text(1), a));
+        d.scalar(
+                "position(bit, search bit) -> integer",
+                "Implements `position(search IN bit)`.",
+                a -> a.text(0).isEmpty() ? 0L : TextFunctions.position(a.text(0), a.text(1), 1, a));
         d.scalar(
                 "bit_count(bit) -> bigint",
                 "Number of bits that are set.",

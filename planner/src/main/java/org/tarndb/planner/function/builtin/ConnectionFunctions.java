@@ -1,12 +1,11 @@
 package org.tarndb.planner.function.builtin;
 
-import java.util.function.Function;
 import java.net.InetSocketAddress;
-import org.tarndb.storage.type.Inet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.Declarations;
@@ -14,6 +13,7 @@ import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Inet;
 import org.tarndb.txn.lock.LockOwner;
 
 /** Functions that identify, notify, cancel and terminate connections. */
@@ -80,9 +80,12 @@ final class ConnectionFunctions implements FunctionLibrary {
                         "inet_" + side + "_addr() -> inet; inet_" + side + "_port() -> integer",
                         "Address and port of the " + side + ", or NULL in an embedded session.",
                         a -> SystemFunctions.services(a).connections().stream()
-                                .filter(connection -> connection.processId() == SystemFunctions.services(a).processId())
+                                .filter(connection -> connection.processId()
+                                        == SystemFunctions.services(a).processId())
                                 .map(connection -> endpoint.apply(connection.activity()))
-                                .<Object>map(socket -> a.resultType().kind().isNetwork() ? Inet.of(socket.getAddress()) : (Object) (long) socket.getPort())
+                                .<Object>map(socket -> a.resultType().kind().isNetwork()
+                                        ? Inet.of(socket.getAddress())
+                                        : (Object) (long) socket.getPort())
                                 .findAny()
                                 .orElse(null))
                 .mayReturnNull()

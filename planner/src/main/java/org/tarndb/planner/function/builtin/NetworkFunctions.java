@@ -20,32 +20,74 @@ final class NetworkFunctions implements FunctionLibrary {
     public void declare(Declarations d) {
         declareOperators(d);
         d.scalar("abbrev(inet) -> text", "The text form, which omits the prefix length of a host.", a -> a.print(0));
-        d.scalar("abbrev(cidr) -> text", "Omits the bytes after the prefix.", a -> inet(a, 0).abbreviation());
-        d.scalar("host(inet) -> text", "The address without the prefix length.", a -> inet(a, 0).host());
-        d.scalar("family(inet) -> integer", "4 for IPv4, 6 for IPv6.", a -> inet(a, 0).isIpv4() ? 4L : 6L);
-        d.scalar("masklen(inet) -> integer", "The prefix length.", a -> (long) inet(a, 0).prefix());
-        d.scalar("set_masklen(T, integer) -> T for inet, cidr", "Changes the prefix length; -1 is the maximum.", NetworkFunctions::setPrefix);
-        d.scalar("network(inet) -> cidr", "Clears the bits after the prefix.", a -> inet(a, 0).network());
-        d.scalar("broadcast(inet) -> inet", "Sets the bits after the prefix.", a -> inet(a, 0).withAddress(inet(a, 0).address().or(inet(a, 0).hostMask())));
-        d.scalar("netmask(inet) -> inet", "The mask of the prefix.", a -> hostMask(inet(a, 0)).not());
+        d.scalar(
+                "abbrev(cidr) -> text",
+                "Omits the bytes after the prefix.",
+                a -> inet(a, 0).abbreviation());
+        d.scalar(
+                "host(inet) -> text",
+                "The address without the prefix length.",
+                a -> inet(a, 0).host());
+        d.scalar(
+                "family(inet) -> integer",
+                "4 for IPv4, 6 for IPv6.",
+                a -> inet(a, 0).isIpv4() ? 4L : 6L);
+        d.scalar("masklen(inet) -> integer", "The prefix length.", a ->
+                (long) inet(a, 0).prefix());
+        d.scalar(
+                "set_masklen(T, integer) -> T for inet, cidr",
+                "Changes the prefix length; -1 is the maximum.",
+                NetworkFunctions::setPrefix);
+        d.scalar(
+                "network(inet) -> cidr",
+                "Clears the bits after the prefix.",
+                a -> inet(a, 0).network());
+        d.scalar(
+                "broadcast(inet) -> inet",
+                "Sets the bits after the prefix.",
+                a -> inet(a, 0).withAddress(inet(a, 0).address().or(inet(a, 0).hostMask())));
+        d.scalar(
+                "netmask(inet) -> inet",
+                "The mask of the prefix.",
+                a -> hostMask(inet(a, 0)).not());
         d.scalar("hostmask(inet) -> inet", "The mask of the bits after the prefix.", a -> hostMask(inet(a, 0)));
-        d.scalar("inet_same_family(inet, inet) -> boolean", "Whether both are IPv4 or both are IPv6.", a -> inet(a, 0).bits() == inet(a, 1).bits());
-        d.scalar("inet_merge(inet, inet) -> cidr", "Smallest network that contains both.", a -> inet(a, 0).withPrefix(inet(a, 0).commonPrefix(sameFamily(a))).network());
+        d.scalar(
+                "inet_same_family(inet, inet) -> boolean",
+                "Whether both are IPv4 or both are IPv6.",
+                a -> inet(a, 0).bits() == inet(a, 1).bits());
+        d.scalar(
+                "inet_merge(inet, inet) -> cidr",
+                "Smallest network that contains both.",
+                a -> inet(a, 0)
+                        .withPrefix(inet(a, 0).commonPrefix(sameFamily(a)))
+                        .network());
         declareMacAddresses(d);
     }
 
     private static void declareOperators(Declarations d) {
         d.scalar("<<(inet, inet) -> boolean", "Is a proper subnet of.", a -> containsProperly(inet(a, 1), inet(a, 0)));
-        d.scalar("<<=(inet, inet) -> boolean", "Is a subnet of, or equal.", a -> inet(a, 1).contains(inet(a, 0)));
+        d.scalar(
+                "<<=(inet, inet) -> boolean",
+                "Is a subnet of, or equal.",
+                a -> inet(a, 1).contains(inet(a, 0)));
         d.scalar(">>(inet, inet) -> boolean", "Has the proper subnet.", a -> containsProperly(inet(a, 0), inet(a, 1)));
-        d.scalar(">>=(inet, inet) -> boolean", "Has the subnet, or is equal.", a -> inet(a, 0).contains(inet(a, 1)));
-        d.scalar("&&(inet, inet) -> boolean", "Either contains the other.", a -> inet(a, 0).contains(inet(a, 1)) || inet(a, 1).contains(inet(a, 0)));
+        d.scalar(
+                ">>=(inet, inet) -> boolean",
+                "Has the subnet, or is equal.",
+                a -> inet(a, 0).contains(inet(a, 1)));
+        d.scalar(
+                "&&(inet, inet) -> boolean",
+                "Either contains the other.",
+                a -> inet(a, 0).contains(inet(a, 1)) || inet(a, 1).contains(inet(a, 0)));
         d.scalar("~(inet) -> inet", "Bitwise NOT.", a -> inet(a, 0).not());
         d.scalar("&(inet, inet) -> inet", "Bitwise AND.", a -> combine(a, BigInteger::and));
         d.scalar("|(inet, inet) -> inet", "Bitwise OR.", a -> combine(a, BigInteger::or));
         d.scalar("+(inet, bigint) -> inet", "Adds an offset.", a -> add(inet(a, 0), BigInteger.valueOf(a.integer(1))));
         d.scalar("+(bigint, inet) -> inet", "Adds an offset.", a -> add(inet(a, 1), BigInteger.valueOf(a.integer(0))));
-        d.scalar("-(inet, bigint) -> inet", "Subtracts an offset.", a -> add(inet(a, 0), BigInteger.valueOf(a.integer(1)).negate()));
+        d.scalar(
+                "-(inet, bigint) -> inet",
+                "Subtracts an offset.",
+                a -> add(inet(a, 0), BigInteger.valueOf(a.integer(1)).negate()));
         d.scalar("-(inet, inet) -> bigint", "Distance between the addresses.", a -> {
             BigInteger distance = inet(a, 0).address().subtract(sameFamily(a).address());
             requireInRange(distance.bitLength() < Long.SIZE);
@@ -76,7 +118,8 @@ final class NetworkFunctions implements FunctionLibrary {
     /** Returns the second argument, which must have the family of the first. */
     private static Inet sameFamily(Arguments a) {
         if (inet(a, 0).bits() != inet(a, 1).bits()) {
-            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "cannot combine addresses of different families");
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE, "cannot combine addresses of different families");
         }
         return inet(a, 1);
     }
@@ -102,7 +145,8 @@ final class NetworkFunctions implements FunctionLibrary {
     private static Inet combine(Arguments a, BinaryOperator<BigInteger> operator) {
         Inet left = inet(a, 0);
         Inet right = sameFamily(a);
-        return new Inet(operator.apply(left.address(), right.address()), left.bits(), Math.max(left.prefix(), right.prefix()));
+        return new Inet(
+                operator.apply(left.address(), right.address()), left.bits(), Math.max(left.prefix(), right.prefix()));
     }
 
     private static Inet add(Inet value, BigInteger offset) {

@@ -19,20 +19,43 @@ final class RangeFunctions implements FunctionLibrary {
     public void declare(Declarations d) {
         declareConstructors(d);
         declareComparisons(d);
-        d.scalar("+(T, T) -> T" + BOTH, "Union.", a -> contiguous(a, "union", range(a, 0).plus(range(a, 1))));
-        d.scalar("-(T, T) -> T" + BOTH, "Difference.", a -> contiguous(a, "difference", range(a, 0).minus(range(a, 1))));
+        d.scalar(
+                "+(T, T) -> T" + BOTH,
+                "Union.",
+                a -> contiguous(a, "union", range(a, 0).plus(range(a, 1))));
+        d.scalar(
+                "-(T, T) -> T" + BOTH,
+                "Difference.",
+                a -> contiguous(a, "difference", range(a, 0).minus(range(a, 1))));
         d.scalar("*(T, T) -> T" + BOTH, "Intersection.", a -> range(a, 0).intersect(range(a, 1)));
         d.scalar(
                 "range_merge(anyrange, anyrange) -> anyrange; range_merge(anymultirange) -> anyrange",
                 "Smallest range that contains the arguments.",
                 a -> (a.count() == 1 ? range(a, 0) : range(a, 0).plus(range(a, 1))).span());
-        d.scalar("lower(T) -> anyelement" + BOTH, "Lower bound, or NULL if there is none.", a -> range(a, 0).isEmpty() ? null : range(a, 0).lower().value())
+        d.scalar(
+                        "lower(T) -> anyelement" + BOTH,
+                        "Lower bound, or NULL if there is none.",
+                        a -> range(a, 0).isEmpty() ? null : range(a, 0).lower().value())
                 .mayReturnNull();
-        d.scalar("upper(T) -> anyelement" + BOTH, "Upper bound, or NULL if there is none.", a -> range(a, 0).isEmpty() ? null : range(a, 0).upper().value())
+        d.scalar(
+                        "upper(T) -> anyelement" + BOTH,
+                        "Upper bound, or NULL if there is none.",
+                        a -> range(a, 0).isEmpty() ? null : range(a, 0).upper().value())
                 .mayReturnNull();
-        d.scalar("isempty(T) -> boolean" + BOTH, "Whether it has no elements.", a -> range(a, 0).isEmpty());
-        test(d, "lower_inc", "Whether the lower bound is inclusive.", r -> r.lower().value() != null && !r.lower().after());
-        test(d, "upper_inc", "Whether the upper bound is inclusive.", r -> r.upper().value() != null && r.upper().after());
+        d.scalar(
+                "isempty(T) -> boolean" + BOTH,
+                "Whether it has no elements.",
+                a -> range(a, 0).isEmpty());
+        test(
+                d,
+                "lower_inc",
+                "Whether the lower bound is inclusive.",
+                r -> r.lower().value() != null && !r.lower().after());
+        test(
+                d,
+                "upper_inc",
+                "Whether the upper bound is inclusive.",
+                r -> r.upper().value() != null && r.upper().after());
         test(d, "lower_inf", "Whether it is unbounded below.", r -> r.lower().value() == null);
         test(d, "upper_inf", "Whether it is unbounded above.", r -> r.upper().value() == null);
         d.setReturning("unnest(anymultirange) -> setof anyrange", "Returns the ranges in ascending order.", a -> {
@@ -56,13 +79,20 @@ final class RangeFunctions implements FunctionLibrary {
                         "Creates a range. A NULL bound is infinite. `bounds` is `[)` by default, `[]`, `(]` or `()`.",
                         RangeFunctions::construct)
                 .neverNull();
-        d.scalar(multiranges.substring(2), "Creates the union of ranges.", RangeFunctions::union).neverNull();
+        d.scalar(multiranges.substring(2), "Creates the union of ranges.", RangeFunctions::union)
+                .neverNull();
         d.scalar("multirange(anyrange) -> anymultirange", "Converts a range.", a -> a.value(0));
     }
 
     private static void declareComparisons(Declarations d) {
-        d.scalar("@>(T, anyelement) -> boolean" + BOTH, "Contains the element.", a -> range(a, 0).containsElement(a.value(1)));
-        d.scalar("<@(anyelement, T) -> boolean" + BOTH, "Is an element of.", a -> range(a, 1).containsElement(a.value(0)));
+        d.scalar(
+                "@>(T, anyelement) -> boolean" + BOTH,
+                "Contains the element.",
+                a -> range(a, 0).containsElement(a.value(1)));
+        d.scalar(
+                "<@(anyelement, T) -> boolean" + BOTH,
+                "Is an element of.",
+                a -> range(a, 1).containsElement(a.value(0)));
         d.scalar(mixed("@>"), "Contains.", a -> range(a, 0).contains(range(a, 1)));
         d.scalar(mixed("<@"), "Is contained in.", a -> range(a, 1).contains(range(a, 0)));
         d.scalar(mixed("&&"), "Overlaps.", a -> range(a, 0).overlaps(range(a, 1)));
@@ -70,7 +100,11 @@ final class RangeFunctions implements FunctionLibrary {
         position(d, ">>", "Is entirely after.", (x, y) -> x.compare(x.lower(), y.upper()) >= 0);
         position(d, "&<", "Does not end later.", (x, y) -> x.compare(x.upper(), y.upper()) <= 0);
         position(d, "&>", "Does not start earlier.", (x, y) -> x.compare(x.lower(), y.lower()) >= 0);
-        position(d, "-|-", "Is adjacent to.", (x, y) -> x.compare(x.upper(), y.lower()) == 0 || x.compare(x.lower(), y.upper()) == 0);
+        position(
+                d,
+                "-|-",
+                "Is adjacent to.",
+                (x, y) -> x.compare(x.upper(), y.lower()) == 0 || x.compare(x.lower(), y.upper()) == 0);
     }
 
     /** Returns the signatures of a predicate on any combination of ranges and multiranges. */
@@ -81,7 +115,10 @@ final class RangeFunctions implements FunctionLibrary {
     /** Declares an operator that is false if an operand is empty. */
     private static void position(
             Declarations d, String operator, String description, BiPredicate<Multirange, Multirange> test) {
-        d.scalar(mixed(operator), description, a -> !range(a, 0).isEmpty() && !range(a, 1).isEmpty() && test.test(range(a, 0), range(a, 1)));
+        d.scalar(
+                mixed(operator),
+                description,
+                a -> !range(a, 0).isEmpty() && !range(a, 1).isEmpty() && test.test(range(a, 0), range(a, 1)));
     }
 
     /** Declares a function that is false if its argument is empty. */
@@ -109,7 +146,8 @@ final class RangeFunctions implements FunctionLibrary {
         Multirange.Union union = new Multirange.Union(((RangeType) a.resultType()).subtype());
         for (int i = 0; i < a.count(); i++) {
             if (a.isNull(i)) {
-                throw new TarnException(ErrorCode.NULL_VALUE_NOT_ALLOWED, "multirange values cannot contain null members");
+                throw new TarnException(
+                        ErrorCode.NULL_VALUE_NOT_ALLOWED, "multirange values cannot contain null members");
             }
             union.add(range(a, i));
         }

@@ -309,7 +309,9 @@ final class SargableMatcher {
             default -> -1;
         };
         Target target = subnet < 0 ? null : target(call.arguments().get(subnet));
-        if (target == null || !target.type.kind().isNetwork() || !isConstant(call.arguments().get(1 - subnet))) {
+        if (target == null
+                || !target.type.kind().isNetwork()
+                || !isConstant(call.arguments().get(1 - subnet))) {
             return null;
         }
         Expr network = NormalForm.of(call.arguments().get(1 - subnet));
