@@ -181,3 +181,13 @@ SELECT count(*) FROM pg_tables WHERE tablename = 'orders';
 --> 1
 DROP OWNED BY catalog_reader;
 DROP USER catalog_reader;
+
+-- A row type has its own OID.
+CREATE TABLE with_row_type (id int PRIMARY KEY);
+CREATE TYPE own_row_type AS (r with_row_type);
+COMMENT ON TYPE own_row_type IS 'type';
+SELECT relname, reltype <> c.oid, reltype::regtype, typrelid = c.oid, typarray::regtype, obj_description(t.oid, 'pg_type') FROM pg_class c JOIN pg_type t ON t.oid = reltype WHERE relname LIKE '%row_type' ORDER BY 1;
+--> own_row_type|true|own_row_type|true|own_row_type[]|type
+--> with_row_type|true|with_row_type|true|with_row_type[]|NULL
+SELECT atttypid::regtype FROM pg_attribute WHERE attrelid = 'own_row_type'::regclass AND attnum = 1;
+--> with_row_type

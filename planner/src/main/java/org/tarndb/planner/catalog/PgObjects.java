@@ -25,6 +25,7 @@ import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -342,8 +343,13 @@ public final class PgObjects {
         return constraints;
     }
 
+    /** Returns the OID of the type that an object is or has. */
+    public static long typeOid(SchemaObject object) {
+        return object.hasRowType() ? TypeOids.ofRowType(object.id()) : TypeOids.ofObject(object.id());
+    }
+
     private static List<PgType> typesOf(SchemaObject object) {
-        long oid = TypeOids.ofObject(object.id());
+        long oid = typeOid(object);
         if (object instanceof TypeDef || object.hasRowType()) {
             SqlType type = object instanceof TypeDef definition ? definition.type() : object.rowType();
             return withArray(new PgType(
@@ -367,7 +373,13 @@ public final class PgObjects {
         long indexOid = PgRelation.indexOid(address.id(), address.part());
         return switch (address.kind()) {
             case SCHEMA -> new Location(PG_NAMESPACE_OID, schemas.getOrDefault(address.name(), 0L), 0);
-            case TYPE -> new Location(PG_TYPE_OID, oid, 0);
+            case TYPE ->
+                new Location(
+                        PG_TYPE_OID,
+                        catalog.object(address.id()) instanceof CompositeTypeDef
+                                ? TypeOids.ofRowType(address.id())
+                                : oid,
+                        0);
             case FUNCTION, PROCEDURE -> new Location(PG_PROC_OID, oid, 0);
             case DEFAULT ->
                 catalog.object(address.id()) instanceof DomainDef
@@ -488,7 +500,13 @@ public final class PgObjects {
     }
 
     public @Nullable PgTrigger trigger(long oid) {
-        return first(withOid(oid).objects().flatMap(PgTrigger::of), trigger -> trigger.oid() == oid);
+        return first(withOid(oid).objects().flatMap(this::triggersOf), trigger -> trigger.oid() == oid);
+    }
+
+    /** Returns an object's triggers, and those by which PostgreSQL would enforce its constraints. */
+    public Stream<PgTrigger> triggersOf(SchemaObject object) {
+        return Stream.concat(
+                PgTrigger.of(object), constraintsOf(object).stream().flatMap(PgTrigger::enforcing));
     }
 
     public @Nullable PgType type(long oid) {

@@ -2,32 +2,140 @@ package org.tarndb.planner.catalog;
 
 import static org.tarndb.parser.Identifiers.quote;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.Deferral;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
-/** A trigger with its table or view. */
-public record PgTrigger(SchemaObject relation, TriggerDef trigger) {
+/**
+ * A trigger with its table or view.
+ *
+ * @param internal null unless the trigger only represents a constraint
+ */
+public record PgTrigger(
+        SchemaObject relation, TriggerDef trigger, @Nullable Internal internal) {
+    /** The identity of a trigger by which PostgreSQL enforces a foreign key or a deferrable unique key. */
+    public record Internal(long oid, PgConstraint constraint, String function) {}
+
+    /** The functions of foreign keys, in the order of their OIDs in PostgreSQL. */
+    private static final List<String> KEY_FUNCTIONS = Stream.concat(
+                    Stream.of("check_ins", "check_upd"),
+                    Stream.of("cascade", "restrict", "setnull", "setdefault", "noaction")
+                            .flatMap(action -> Stream.of(action + "_del", action + "_upd")))
+            .map(name -> "RI_FKey_" + name)
+            .toList();
+
+    private static final long FIRST_KEY_FUNCTION_OID = 1644;
+    private static final String UNIQUE_FUNCTION = "unique_key_recheck";
+    private static final long UNIQUE_FUNCTION_OID = 1250;
+
     /** PostgreSQL's OID of the built-in trigger function. */
     private static final long SUPPRESS_REDUNDANT_UPDATES_OID = 1291;
+
+    public PgTrigger(SchemaObject relation, TriggerDef trigger) {
+        this(relation, trigger, null);
+    }
+
+    /** Returns the name of a built-in trigger function. */
+    public static Optional<String> functionName(long oid) {
+        long index = oid - FIRST_KEY_FUNCTION_OID;
+        return Optional.ofNullable(
+                index >= 0 && index < KEY_FUNCTIONS.size()
+                        ? quote(KEY_FUNCTIONS.get((int) index))
+                        : oid == UNIQUE_FUNCTION_OID
+                                ? UNIQUE_FUNCTION
+                                : oid == SUPPRESS_REDUNDANT_UPDATES_OID ? TriggerDef.SUPPRESS_REDUNDANT_UPDATES : null);
+    }
+
+    /** Returns the internal triggers of a constraint. */
+    static Stream<PgTrigger> enforcing(PgConstraint constraint) {
+        ForeignKeyDef key = constraint.foreignKey();
+        if (key == null) {
+            return constraint.index() == null || !constraint.deferral().isDeferrable()
+                    ? Stream.of()
+                    : Stream.of(internal(constraint, 0, UNIQUE_FUNCTION, Event.INSERT, Event.UPDATE));
+        }
+        return Stream.of(
+                internal(constraint, 0, actionFunction(key.onDelete()) + "_del", Event.DELETE),
+                internal(constraint, 1, actionFunction(key.onUpdate()) + "_upd", Event.UPDATE),
+                internal(constraint, 2, KEY_FUNCTIONS.get(0), Event.INSERT),
+                internal(constraint, 3, KEY_FUNCTIONS.get(1), Event.UPDATE));
+    }
+
+    private static String actionFunction(ReferentialAction action) {
+        return "RI_FKey_" + action.name().replace("_", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** @param position the trigger's position in its constraint. The actions of a foreign key precede its checks. */
+    private static PgTrigger internal(PgConstraint constraint, int position, String function, Event... events) {
+        ForeignKeyDef key = constraint.foreignKey();
+        boolean isAction = key != null && position < 2;
+        TableDef parent = Objects.requireNonNull(constraint.index()).table();
+        TableDef table = isAction ? parent : constraint.table();
+        long oid = constraint.oid() + 1 + position;
+        String prefix = key != null
+                ? "RI_ConstraintTrigger_" + (isAction ? "a_" : "c_")
+                : constraint.type() == 'p' ? "PK_ConstraintTrigger_" : "Unique_ConstraintTrigger_";
+        TriggerDef trigger = new TriggerDef(
+                0,
+                prefix + oid,
+                TriggerDef.Timing.AFTER,
+                List.of(events),
+                true,
+                List.of(),
+                null,
+                null,
+                List.of(),
+                null,
+                null,
+                constraint.name(),
+                isAction && !function.contains("noaction") ? Deferral.NOT_DEFERRABLE : constraint.deferral(),
+                key == null ? 0 : (isAction ? constraint.table() : parent).id(),
+                key != null && table.disabledKeyIds().contains(key.id())
+                        ? TriggerDef.Mode.DISABLED
+                        : TriggerDef.Mode.ORIGIN);
+        return new PgTrigger(table, trigger, new Internal(oid, constraint, function));
+    }
 
     public static Stream<PgTrigger> of(SchemaObject relation) {
         return relation.triggers().stream().map(trigger -> new PgTrigger(relation, trigger));
     }
 
     public long oid() {
-        return TypeOids.ofObject(trigger.id());
+        return internal != null ? internal.oid : TypeOids.ofObject(trigger.id());
+    }
+
+    public long constraintOid() {
+        return internal != null ? internal.constraint.oid() : trigger.constraintName() == null ? 0 : oid() + 1;
+    }
+
+    public long indexOid() {
+        return internal == null
+                ? 0
+                : Objects.requireNonNull(internal.constraint.index()).oid();
     }
 
     public long functionOid() {
+        if (internal != null) {
+            return internal.function.equals(UNIQUE_FUNCTION)
+                    ? UNIQUE_FUNCTION_OID
+                    : FIRST_KEY_FUNCTION_OID + KEY_FUNCTIONS.indexOf(internal.function);
+        }
         return trigger.function() == null
                 ? SUPPRESS_REDUNDANT_UPDATES_OID
                 : TypeOids.ofObject(trigger.function().id());
@@ -106,7 +214,7 @@ public record PgTrigger(SchemaObject relation, TriggerDef trigger) {
     public String action(Catalog catalog, Function<SchemaObject, String> names) {
         return "EXECUTE FUNCTION "
                 + (trigger.function() == null
-                        ? TriggerDef.SUPPRESS_REDUNDANT_UPDATES
+                        ? functionName(functionOid()).orElseThrow()
                         : names.apply(catalog.containerOf(trigger.function())))
                 + trigger.arguments().stream().map(SqlType.TEXT::literal).collect(Collectors.joining(", ", "(", ")"));
     }

@@ -186,14 +186,14 @@ final class PgConstraintViews {
     private static List<Edge> edgesOf(SchemaObject object, PgObjects objects) {
         List<Edge> edges = new ArrayList<>();
         Location own = Objects.requireNonNull(objects.locate(ObjectAddress.of(object)));
-        Location element = new Location(PgObjects.PG_TYPE_OID, own.oid(), 0);
-        PgType type = objects.type(own.oid());
+        Location element = new Location(PgObjects.PG_TYPE_OID, PgObjects.typeOid(object), 0);
+        PgType type = objects.type(element.oid());
         if (type != null && type.arrayOid() != 0) {
             edges.add(new Edge(
                     new Location(PgObjects.PG_TYPE_OID, type.arrayOid(), 0), element, Dependency.Type.INTERNAL));
         }
         if (object.hasRowType()) {
-            Location relation = new Location(PgObjects.PG_CLASS_OID, own.oid(), 0);
+            Location relation = new Location(PgObjects.PG_CLASS_OID, TypeOids.ofObject(object.id()), 0);
             edges.add(new Edge(own.equals(relation) ? element : relation, own, Dependency.Type.INTERNAL));
         }
         if (object.query() != null) {
@@ -220,7 +220,7 @@ final class PgConstraintViews {
             if (object instanceof RoutineDef routine
                     && target.kind().hasRows()
                     && !routine.body().uses().contains(target)) {
-                to = new Location(PgObjects.PG_TYPE_OID, TypeOids.ofObject(target.id()), 0);
+                to = new Location(PgObjects.PG_TYPE_OID, TypeOids.ofRowType(target.id()), 0);
             }
             boolean impliedByColumn = (isRule || source.kind().isRoutine())
                     && target.kind().hasRows()

@@ -16,6 +16,7 @@ import org.tarndb.planner.system.ViewBuilder.Scan;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
@@ -58,7 +59,7 @@ final class PgRelationViews {
                         r -> r.object() != null
                                         && r.index() == null
                                         && r.object().hasRowType()
-                                ? r.oid()
+                                ? TypeOids.ofRowType(r.object().id())
                                 : 0)
                 .constants("reloftype oid=0")
                 .column("relowner oid", (r, scan) -> scan.ownerOid(r.object()))
@@ -115,17 +116,10 @@ final class PgRelationViews {
 
     /** PostgreSQL enforces foreign keys with triggers, so psql looks for them only if a table has triggers. */
     private static boolean hasTriggers(PgRelation relation, Scan scan) {
-        if (relation.index() == null
-                && relation.object() != null
-                && !relation.object().triggers().isEmpty()) {
-            return true;
-        }
-        return relation.kind() == 'r'
-                && !(relation.table().foreignKeys().isEmpty()
-                        && scan.objects()
-                                .catalog()
-                                .referencesTo(relation.table().id())
-                                .isEmpty());
+        SchemaObject object = relation.index() == null ? relation.object() : null;
+        return object != null
+                && (scan.objects().triggersOf(object).findAny().isPresent()
+                        || !scan.catalog().referencesTo(object.id()).isEmpty());
     }
 
     private static @Nullable List<String> options(PgRelation relation) {

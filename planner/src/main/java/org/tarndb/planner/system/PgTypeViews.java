@@ -60,7 +60,7 @@ final class PgTypeViews {
                                 : t.type().kind().category())
                 .constants("typisdefined bool=t")
                 .column("typdelim text", t -> ',')
-                .column("typrelid oid", t -> t.isComposite() ? t.oid() : 0)
+                .column("typrelid oid", t -> t.isComposite() ? TypeOids.ofObject(TypeOids.objectIdOf(t.oid())) : 0)
                 .column(
                         "typelem oid",
                         t -> t.element() == null ? 0 : t.element().oid())

@@ -18,7 +18,7 @@ import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.type.TypeOids;
 
-/** The views that describe triggers. Foreign keys have no internal triggers. */
+/** The views that describe triggers.  */
 final class TriggerViews {
     /** A trigger for one of its events, or for one of its columns. */
     private record Use<T>(PgTrigger owner, T item) {
@@ -34,7 +34,7 @@ final class TriggerViews {
     private TriggerViews() {}
 
     static ViewBuilder<?> pgTrigger() {
-        return view("pg_trigger", scan -> scan.selected().objects().flatMap(PgTrigger::of))
+        return view("pg_trigger", scan -> scan.selected().objects().flatMap(scan.objects()::triggersOf))
                 .column("oid oid", PgTrigger::oid)
                 .column("tgrelid oid", t -> TypeOids.ofObject(t.relation().id()))
                 .constants("tgparentid oid=0")
@@ -42,14 +42,14 @@ final class TriggerViews {
                 .column("tgfoid oid", PgTrigger::functionOid)
                 .column("tgtype int2", PgTrigger::type)
                 .column("tgenabled text", t -> t.trigger().mode().name().charAt(0))
-                .constants("tgisinternal bool=f")
+                .column("tgisinternal bool", t -> t.internal() != null)
                 .column(
                         "tgconstrrelid oid",
                         t -> t.trigger().referencedTableId() == 0
                                 ? 0
                                 : TypeOids.ofObject(t.trigger().referencedTableId()))
-                .constants("tgconstrindid oid=0")
-                .column("tgconstraint oid", t -> t.trigger().constraintName() == null ? 0 : t.oid() + 1)
+                .column("tgconstrindid oid", PgTrigger::indexOid)
+                .column("tgconstraint oid", PgTrigger::constraintOid)
                 .column("tgdeferrable bool", t -> t.trigger().deferral().isDeferrable())
                 .column("tginitdeferred bool", t -> t.trigger().deferral().isInitiallyDeferred())
                 .column("tgnargs int2", t -> t.trigger().arguments().size())
@@ -67,8 +67,9 @@ final class TriggerViews {
                 .column("tgqual text", t -> t.condition(true))
                 .column("tgoldtable name", t -> t.trigger().oldTable())
                 .column("tgnewtable name", t -> t.trigger().newTable())
-                .key(Key.OID, "oid", "tgrelid")
-                .key(Key.NAME, "tgname");
+                .key(Key.OID, "oid")
+                .key(Key.REFERENCED_OID, "tgrelid")
+                .key(Key.OPTIONAL_OID, "tgconstraint");
     }
 
     static List<ViewBuilder<?>> standard() {

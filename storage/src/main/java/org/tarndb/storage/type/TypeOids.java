@@ -17,6 +17,7 @@ public final class TypeOids {
     /** The size of PostgreSQL's length header, which some type modifiers include. */
     private static final int HEADER = 4;
 
+    private static final int OIDS_PER_OBJECT = 8;
     private static final int NO_PRECISION = 0xFFFF;
     /** PostgreSQL's field masks for {@link BuiltinTypes#INTERVAL_NAMES}. */
     private static final List<Integer> INTERVAL_MASKS =
@@ -75,14 +76,19 @@ public final class TypeOids {
         return Collections.unmodifiableList(ENTRIES);
     }
 
-    /** Returns the OID of a catalog object. The next three OIDs are reserved for its parts, such as its array type. */
+    /** Returns the OID of a catalog object. The next seven OIDs are reserved for its parts, such as its array type. */
     public static long ofObject(long objectId) {
-        return FIRST_USER_OID + 4 * objectId;
+        return FIRST_USER_OID + OIDS_PER_OBJECT * objectId;
+    }
+
+    /** Returns the OID of the row type of a relation or composite type. The next OID is that of its array type. */
+    public static long ofRowType(long objectId) {
+        return ofObject(objectId) + OIDS_PER_OBJECT / 2;
     }
 
     /** Returns the ID of the object from which an OID derives, or 0 for a built-in OID. */
     public static long objectIdOf(long oid) {
-        return Math.max(0, oid - FIRST_USER_OID) / 4;
+        return Math.max(0, oid - FIRST_USER_OID) / OIDS_PER_OBJECT;
     }
 
     public static int of(SqlType type) {
@@ -93,7 +99,7 @@ public final class TypeOids {
         }
         CompositeDef composite = base.compositeDef();
         if (composite != null) {
-            return (int) ofObject(composite.id()) + (array ? 1 : 0);
+            return (int) ofRowType(composite.id()) + (array ? 1 : 0);
         }
         return array ? entry(base).arrayOid : entry(base).oid;
     }

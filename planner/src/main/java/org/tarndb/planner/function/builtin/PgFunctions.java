@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.tarndb.planner.api.FunctionInfo;
+import org.tarndb.planner.catalog.PgTrigger;
 import org.tarndb.storage.type.NamedOid;
 
 /** The OIDs of the functions, which are the positions of their overloads in the registry. Thread-safe. */
@@ -43,7 +44,7 @@ public final class PgFunctions {
     static Optional<String> nameOf(long oid) {
         return oid == ARRAY_IN.oid()
                 ? Optional.of(ARRAY_IN.name())
-                : Optional.ofNullable(byOid().get(oid)).map(FunctionInfo::name);
+                : Optional.ofNullable(byOid().get(oid)).map(FunctionInfo::name).or(() -> PgTrigger.functionName(oid));
     }
 
     static String printResult(FunctionInfo function) {
