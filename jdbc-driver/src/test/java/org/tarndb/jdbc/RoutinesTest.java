@@ -149,6 +149,21 @@ class RoutinesTest {
                 CREATE VIEW start AS SELECT down(0) AS n;
                 CREATE OR REPLACE FUNCTION down(n int) RETURNS int
                     RETURN CASE n WHEN 0 THEN 7 WHEN 1 THEN (TABLE start) ELSE down(n - 1) END;
+                CREATE FUNCTION own(n int) RETURNS int RETURN n + 1;
+                CREATE OR REPLACE FUNCTION own(n int = own(1)) RETURNS int RETURN n + 1;
+                CREATE VIEW by_default AS SELECT own();
+                CREATE TABLE cyclic (a int, b int, c int);
+                CREATE FUNCTION atomic_count() RETURNS bigint RETURN (SELECT count(*) FROM cyclic);
+                CREATE FUNCTION quoted_count(cyclic = NULL) RETURNS bigint LANGUAGE sql AS 'SELECT count(*) FROM cyclic';
+                CREATE FUNCTION of_row(n int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT (ROW(n, n, n)::cyclic).a';
+                ALTER TABLE cyclic ALTER a SET DEFAULT atomic_count(), ALTER b SET DEFAULT quoted_count();
+                ALTER TABLE cyclic ALTER c SET DEFAULT of_row(1), ADD CHECK (of_row(c) > 0);
+                CREATE MATERIALIZED VIEW z AS SELECT 5 AS n;
+                CREATE FUNCTION read(text) RETURNS int LANGUAGE plpgsql
+                    AS $$ DECLARE n int; BEGIN EXECUTE 'TABLE public.' || $1 INTO n; RETURN n; END $$;
+                CREATE MATERIALIZED VIEW y AS SELECT read('z');
+                CREATE MATERIALIZED VIEW x AS SELECT read('y');
+                CREATE MATERIALIZED VIEW w AS TABLE x;
                 REVOKE ALL ON PROCEDURE add FROM PUBLIC;
                 ALTER FUNCTION divide OWNER TO u""");
         List<String> dump = query(connection, "SHOW CREATE DATABASE");
@@ -163,6 +178,9 @@ class RoutinesTest {
             assertEquals(dump, query(copy, "SHOW CREATE DATABASE"));
             assertEquals(List.of("8"), query(copy, "TABLE v"));
             assertEquals(List.of("7"), query(copy, "SELECT down(3)"));
+            assertEquals(List.of("3"), query(copy, "TABLE by_default"));
+            assertEquals(List.of("5"), query(copy, "TABLE w"));
+            assertEquals(List.of("(0,0,1)"), query(copy, "INSERT INTO cyclic DEFAULT VALUES RETURNING cyclic::text"));
             assertEquals(List.of("f"), query(copy, "SELECT has_function_privilege('u', 'add(int, text)', 'execute')"));
         }
     }

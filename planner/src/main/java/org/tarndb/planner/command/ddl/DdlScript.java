@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -25,6 +26,7 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
@@ -41,6 +43,24 @@ public final class DdlScript {
         ROWS,
         POSITIONS
     }
+
+    private static final String REFRESH = "REFRESH MATERIALIZED VIEW ";
+    private static final String RETRY_REFRESHES = """
+            DECLARE
+                pending text[] := ARRAY[%s];
+                name text;
+            BEGIN
+                FOR attempt IN REVERSE cardinality(pending)..1 LOOP
+                    FOREACH name IN ARRAY pending LOOP
+                        BEGIN
+                            EXECUTE '%s' || name;
+                            pending := array_remove(pending, name);
+                        EXCEPTION WHEN object_not_in_prerequisite_state THEN
+                            IF attempt = 1 THEN RAISE WARNING '%% is not populated: %%', name, sqlerrm; END IF;
+                        END;
+                    END LOOP;
+                END LOOP;
+            END""";
 
     final Catalog catalog;
     final DdlGenerator ddl;
@@ -64,6 +84,9 @@ public final class DdlScript {
 
     /** The REFRESH statements, each after those of the materialized views that it reads. */
     private final List<String> refreshes = new ArrayList<>();
+
+    /** The materialized views whose queries call a routine with a quoted body, which may read any other view. */
+    private final List<String> unorderedViews = new ArrayList<>();
 
     private final List<String> statements = new ArrayList<>();
 
@@ -107,7 +130,7 @@ public final class DdlScript {
         script.addContent(Section.values());
         script.addComments(false);
         script.statements.addAll(AccessScript.ofObjects(catalog, script.objects));
-        script.statements.addAll(script.refreshes);
+        script.addRefreshes();
         return script.statements;
     }
 
@@ -128,7 +151,7 @@ public final class DdlScript {
         script.addContent(Section.values());
         script.addComments(true);
         script.statements.addAll(AccessScript.of(catalog));
-        script.statements.addAll(script.refreshes); // They need the privileges of the owners.
+        script.addRefreshes(); // They need the privileges of the owners.
         catalog.publications().values().forEach(script::addPublication);
         // Properties come last, so that loading does not retain history.
         for (DatabaseProperty property : DatabaseProperty.values()) {
@@ -244,8 +267,33 @@ public final class DdlScript {
                     .forEach(referenced -> addCreate(referenced, visited));
             statements.addAll(creates.getOrDefault(object.id(), List.of()));
             if (object.kind() == ObjectKind.MATERIALIZED_VIEW && canBeRead(object, new HashSet<>())) {
-                refreshes.add("REFRESH MATERIALIZED VIEW " + DdlGenerator.name(object));
+                if (callsQuotedBody(object, new HashSet<>())) {
+                    unorderedViews.add(DdlGenerator.name(object));
+                } else {
+                    refreshes.add(REFRESH + DdlGenerator.name(object));
+                }
             }
+        }
+    }
+
+    private boolean callsQuotedBody(@Nullable SchemaObject object, Set<Long> visited) {
+        if (object == null || !visited.add(object.id()) || (object.kind() == ObjectKind.TABLE)) {
+            return false;
+        }
+        return (object instanceof RoutineDef routine && routine.form() == RoutineDef.Form.STRING)
+                || catalog.dependenciesOf(object).stream()
+                        .anyMatch(edge ->
+                                callsQuotedBody(catalog.object(edge.referenced().id()), visited));
+    }
+
+    /** Refreshes the views. If their order is unknown, a view that reads an unpopulated one is tried again later. */
+    private void addRefreshes() {
+        statements.addAll(refreshes);
+        if (!unorderedViews.isEmpty()) {
+            String names =
+                    unorderedViews.stream().map(name -> quoteLiteral(name)).collect(Collectors.joining(", "));
+            String block = RETRY_REFRESHES.formatted(names, REFRESH);
+            statements.add("DO " + (block.contains("$$") ? quoteLiteral(block) : "$$" + block + "$$"));
         }
     }
 

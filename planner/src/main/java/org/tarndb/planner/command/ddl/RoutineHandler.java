@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -45,6 +46,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Attributes;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -258,12 +260,19 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
 
     @Override
     void dump(RoutineDef routine, DdlScript script) {
-        if (routine.isAggregate() || !script.mayCloseCycle(routine, routine.body())) {
+        Predicate<ColumnDef> hasCyclicDefault =
+                value -> value.expression() != null && script.mayCloseCycle(routine, value.expression());
+        if (routine.isAggregate()
+                || !(script.mayCloseCycle(routine, routine.body())
+                        || routine.inputs().stream()
+                                .map(RoutineDef.Parameter::value)
+                                .anyMatch(hasCyclicDefault))) {
             script.create(routine, definition(routine, false));
             return;
         }
-        // No order of creation works for a cycle, so the routine starts with an empty body.
-        RoutineDef empty = routine.withoutBody();
+        // No order of creation works for a cycle, so the routine starts with an empty body and null defaults.
+        RoutineDef empty = routine.withoutBody()
+                .withValues(value -> hasCyclicDefault.test(value) ? value.withDefault(new StoredSql("NULL")) : value);
         script.create(routine, definition(empty, false));
         script.replaceLater(routine, empty.uses(), definition(routine, true));
     }
