@@ -75,7 +75,7 @@ final class SessionNotifications implements NotificationInbox {
 
     @Override
     public boolean isListening() {
-        return !channels().isEmpty();
+        return subscriber.isListening();
     }
 
     @Override

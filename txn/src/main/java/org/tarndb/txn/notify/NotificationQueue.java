@@ -78,7 +78,7 @@ public final class NotificationQueue {
             }
             if (action instanceof Subscription change
                     && change.listen
-                    && change.subscriber.channels.size() + actions.size() - messages.size() >= MAX_CHANNELS) {
+                    && change.subscriber.channelCount + actions.size() - messages.size() >= MAX_CHANNELS) {
                 throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "too many notification channels");
             }
             // A listener must be able to leave a full queue.
@@ -164,7 +164,11 @@ public final class NotificationQueue {
     public final class Subscriber {
         private final int sessionId;
         private final Deque<Delivery> deliveries = new ArrayDeque<>();
-        private volatile Set<String> channels = Set.of();
+
+        /** The newest deliveries share this set, so it is copied before it changes while they are unread. */
+        private Set<String> channels = new LinkedHashSet<>();
+
+        private volatile int channelCount;
         private volatile int backlog;
         private Signal arrival = new Signal();
         private boolean closed;
@@ -175,21 +179,29 @@ public final class NotificationQueue {
 
         /** Returns the channels in the order of their LISTEN statements. */
         public Set<String> channels() {
-            return channels;
+            synchronized (NotificationQueue.this) {
+                return new LinkedHashSet<>(channels);
+            }
+        }
+
+        public boolean isListening() {
+            return channelCount > 0;
         }
 
         @SuppressWarnings("GuardedBy") // The caller holds the lock of the queue.
         private void apply(Subscription change) {
-            Set<String> changed = new LinkedHashSet<>(channels);
-            if (change.channel == null || closed) {
-                changed.clear();
-            } else if (change.listen) {
-                changed.add(change.channel);
-            } else {
-                changed.remove(change.channel);
+            if (!deliveries.isEmpty() && deliveries.getLast().channels == channels) {
+                channels = new LinkedHashSet<>(channels);
             }
-            channels = Collections.unmodifiableSet(changed);
-            if (changed.isEmpty()) {
+            if (change.channel == null || closed) {
+                channels.clear();
+            } else if (change.listen) {
+                channels.add(change.channel);
+            } else {
+                channels.remove(change.channel);
+            }
+            channelCount = channels.size();
+            if (channels.isEmpty()) {
                 subscribers.remove(this);
                 deliveries.forEach(delivery -> delivery.batch.release());
                 deliveries.clear();
