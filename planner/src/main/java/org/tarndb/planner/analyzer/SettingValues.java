@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.tarndb.parser.ast.type.IntervalQualifier;
 import org.tarndb.parser.ast.type.IntervalQualifier.IntervalField;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 
 /** Conversion of the value in a SET statement or an option list to a string. */
 public final class SettingValues {
@@ -85,5 +87,15 @@ public final class SettingValues {
             return text + " " + qualifier.start();
         }
         return qualifier.start() == IntervalField.MINUTE ? "0:" + text : text;
+    }
+
+    /** Parses the value of a Boolean setting or option. Throws INVALID_PARAMETER_VALUE. */
+    public static boolean parseBoolean(String name, String text) {
+        try {
+            return (Boolean) SqlType.BOOLEAN.parse(text, ZoneOffset.UTC);
+        } catch (TarnException e) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE, "parameter \"" + name + "\" requires a Boolean value", e);
+        }
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import static org.tarndb.planner.analyzer.SettingValues.parseBoolean;
+
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -687,14 +689,6 @@ final class SessionSettings {
 
     private static String onOff(boolean on) {
         return on ? "on" : "off";
-    }
-
-    private static boolean parseBoolean(String name, String text) {
-        if (!text.matches("(?i)" + BOOLEAN)) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE, "parameter \"" + name + "\" requires a Boolean value");
-        }
-        return text.matches("(?i)on|true|yes|1");
     }
 
     private static TarnException invalidValue(String name, String text) {

@@ -86,15 +86,17 @@ final class ViewHandler extends ObjectHandler<ViewDef> {
 
     private static String validate(Option node, String value) {
         String name = node.name().text();
-        boolean isFlag = name.equals(ViewDef.SECURITY_BARRIER) || name.equals(ViewDef.SECURITY_INVOKER);
-        if (!isFlag && !name.equals(ViewDef.CHECK_OPTION)) {
+        if (name.equals(ViewDef.SECURITY_BARRIER) || name.equals(ViewDef.SECURITY_INVOKER)) {
+            return String.valueOf(SettingValues.parseBoolean(name, value));
+        }
+        if (!name.equals(ViewDef.CHECK_OPTION)) {
             throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized parameter \"" + name + "\"");
         }
-        if (!value.matches(isFlag ? "t|true|on|y|yes|1|f|false|off|n|no|0" : "local|cascaded")) {
+        if (!value.matches("local|cascaded")) {
             throw errorAt(
                     node, ErrorCode.INVALID_PARAMETER_VALUE, "invalid value for option \"" + name + "\": " + value);
         }
-        return isFlag ? String.valueOf(value.matches("t|true|on|y|yes|1")) : value;
+        return value;
     }
 
     @Override
