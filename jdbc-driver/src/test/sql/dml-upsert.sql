@@ -133,3 +133,15 @@ INSERT INTO t VALUES (1) ON CONFLICT (id) DO UPDATE SET id = 5;
 SELECT * FROM t;
 --> 2|5
 --> 5|NULL
+
+-- xmax tells updated rows from inserted ones.
+CREATE TABLE queued (id int PRIMARY KEY, v int);
+INSERT INTO queued VALUES (1, 1) RETURNING xmax::text, *;
+--> 0|1|1
+INSERT INTO queued AS q VALUES (1, 2), (2, 2) ON CONFLICT (id) DO UPDATE SET v = excluded.v RETURNING id, (xmax != 0) AS updated, q.xmax = 0, xmax::text::bigint > 0;
+--> 1|true|false|true
+--> 2|false|true|false
+INSERT INTO queued VALUES (2, 3), (3, 3) ON CONFLICT DO NOTHING RETURNING id, xmax <> 0;
+--> 3|false
+WITH w AS (INSERT INTO queued VALUES (3, 4), (4, 4) ON CONFLICT (id) DO UPDATE SET v = 4 RETURNING xmax) SELECT count(*) FILTER (WHERE xmax = 0) FROM w;
+--> 1

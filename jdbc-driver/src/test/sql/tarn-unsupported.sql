@@ -101,3 +101,9 @@ TABLE pg_opclass;
 --> ERROR 0A000
 TABLE pg_opfamily;
 --> ERROR 0A000
+
+CREATE TABLE with_xmax (id int);
+UPDATE with_xmax SET id = 1 RETURNING xmax;
+--> ERROR 0A000
+INSERT INTO with_xmax VALUES (1) RETURNING (SELECT xmax FROM with_xmax);
+--> ERROR 0A000

@@ -264,9 +264,9 @@ public final class ExpressionBinder {
         if (variable != null) {
             return variable;
         }
-        OutputColumn column;
+        OutputColumn column = scope.row().systemColumn(name);
         try {
-            column = scope.column(name);
+            column = column != null ? column : scope.column(name);
         } catch (TarnException e) {
             QualifiedName table = name.qualifier();
             OutputColumn computed = e.code() == ErrorCode.UNDEFINED_COLUMN && table != null

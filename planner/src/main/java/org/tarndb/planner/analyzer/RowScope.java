@@ -89,6 +89,8 @@ public final class RowScope implements Scope {
 
     private int width;
 
+    private @Nullable OutputColumn systemColumn;
+
     /** Creates the scope of one table row, in which a column's index is its ordinal. */
     public static RowScope of(TableDef table, @Nullable Identifier alias) {
         return new RowScope()
@@ -291,6 +293,22 @@ public final class RowScope implements Scope {
             throw undefinedColumn(name, relation.columns);
         }
         return column;
+    }
+
+    /** Makes a system column of the first item available to this scope, but not to its subqueries or to {@code *}. */
+    public void setSystemColumn(OutputColumn column) {
+        systemColumn = column;
+    }
+
+    @Nullable
+    OutputColumn systemColumn(QualifiedName name) {
+        QualifiedName qualifier = name.qualifier();
+        return systemColumn != null
+                        && name.last().text().equals(systemColumn.label())
+                        && (qualifier == null || relations.get(0).matches(qualifier))
+                        && find(relations.get(0).columns, name.last()) == null
+                ? systemColumn
+                : null;
     }
 
     static TarnException undefinedColumn(QualifiedName name, List<OutputColumn> candidates) {

@@ -307,7 +307,11 @@ public final class DmlPlanner {
     private void bindReturning(ModifyScope scope, Operation operation) {
         if (!returningItems.isEmpty()) {
             returning = planner
-                    .binder(scope.forReturning(operation == Operation.MERGE), "RETURNING")
+                    .binder(
+                            scope.forReturning(
+                                    operation == Operation.MERGE,
+                                    operation == Operation.INSERT && relation.relation() instanceof TableDef),
+                            "RETURNING")
                     .bindSelectList(returningItems)
                     .stream()
                     .map(column -> column.map(scope::afterChange))

@@ -107,8 +107,18 @@ final class ModifyScope {
     }
 
     /** Returns the names for RETURNING, including {@code old} and {@code new} unless a FROM item has the same name. */
-    RowScope forReturning(boolean merge) {
+    RowScope forReturning(boolean merge, boolean insertsIntoTable) {
         RowScope scope = copy();
+        if (insertsIntoTable) {
+            // Clients test xmax to tell whether ON CONFLICT has updated the row. Only its being zero is meaningful.
+            Expr updated = layoutColumn(layout.column(ModifyLayout.OLD, layout.columnCount()), SqlType.BOOLEAN);
+            scope.setSystemColumn(OutputColumn.of(
+                    "xmax",
+                    new Case(
+                            List.of(new Case.When(updated, new Literal(SqlType.BIGINT, 1L))),
+                            new Literal(SqlType.BIGINT, 0L),
+                            SqlType.BIGINT)));
+        }
         for (Relation image : List.of(image("old", ModifyLayout.OLD), image("new", ModifyLayout.NEW))) {
             if (from.relations().stream().noneMatch(item -> Objects.equals(item.name(), image.name()))) {
                 scope.add(image, true);
