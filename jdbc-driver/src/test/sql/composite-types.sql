@@ -405,3 +405,9 @@ INSERT INTO strict VALUES (NULL, '(x,)');
 INSERT INTO strict VALUES ('(,)', NULL);
 --> ERROR 23502
 ALTER TABLE strict VALIDATE CONSTRAINT has_b;
+
+-- An array of a domain needs no check of the existing rows.
+CREATE DOMAIN required_int AS int NOT NULL;
+CREATE TABLE embedded_row (a int);
+CREATE TABLE embedding_row (r embedded_row);
+ALTER TABLE embedded_row ADD list required_int[];

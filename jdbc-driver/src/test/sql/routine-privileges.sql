@@ -159,3 +159,16 @@ DROP ROLE routine_owner;
 --> ERROR 2BP01
 DROP OWNED BY routine_owner, routine_user CASCADE;
 DROP ROLE routine_owner, routine_user;
+
+-- A rewrite evaluates only the checks that read a changed column.
+CREATE SEQUENCE check_calls;
+CREATE TABLE rewritten (a int, b int CHECK (b + nextval('check_calls') > 0));
+INSERT INTO rewritten VALUES (1, 1);
+--> COUNT 1
+ALTER TABLE rewritten ALTER a TYPE text;
+ALTER TABLE rewritten ADD PRIMARY KEY (b), ADD c float8 DEFAULT random();
+SELECT currval('check_calls');
+--> 1
+ALTER TABLE rewritten ALTER b TYPE numeric;
+SELECT currval('check_calls');
+--> 2

@@ -110,3 +110,37 @@ ALTER TABLE amounts ALTER v TYPE bigint USING amount_total();
 ROLLBACK;
 SELECT amount_total();
 --> 6
+
+-- DDL evaluates the existing expressions of a table or domain as their owner. PostgreSQL uses the current user.
+CREATE ROLE author;
+CREATE SCHEMA authored AUTHORIZATION author;
+SET ROLE author;
+CREATE TABLE authored.callers (place text, who text);
+CREATE FUNCTION authored.observe(text, anyelement) RETURNS boolean LANGUAGE sql AS 'INSERT INTO authored.callers VALUES ($1, current_user) RETURNING true';
+CREATE DOMAIN authored.observed AS int CHECK (authored.observe('column domain', VALUE));
+CREATE DOMAIN authored.late AS int;
+CREATE TABLE authored.t (a int CHECK (authored.observe('rewrite', a)), b authored.late, c authored.observed GENERATED ALWAYS AS (1) STORED);
+INSERT INTO authored.t VALUES (1, 1);
+--> COUNT 1
+ALTER TABLE authored.t ADD CONSTRAINT later CHECK (authored.observe('validate', 1)) NOT VALID;
+ALTER DOMAIN authored.late ADD CONSTRAINT later CHECK (authored.observe('domain', VALUE)) NOT VALID;
+TRUNCATE authored.callers;
+RESET ROLE;
+ALTER TABLE authored.t ALTER a TYPE numeric USING CASE WHEN authored.observe('using', a) THEN a END;
+ALTER TABLE authored.t VALIDATE CONSTRAINT later;
+ALTER DOMAIN authored.late VALIDATE CONSTRAINT later;
+ALTER TABLE authored.t ALTER c SET EXPRESSION AS (2);
+SELECT * FROM authored.callers ORDER BY place;
+--> column domain|author
+--> domain|author
+--> rewrite|author
+--> using|tarn
+--> validate|author
+-- The owner can leave nothing in the session.
+CREATE OR REPLACE FUNCTION authored.observe(text, anyelement) RETURNS boolean LANGUAGE sql AS $$ SELECT set_config('search_path', 'authored', false) <> '' $$;
+ALTER TABLE authored.t ALTER a TYPE int;
+SELECT current_schema;
+--> public
+CREATE OR REPLACE FUNCTION authored.observe(text, anyelement) RETURNS boolean LANGUAGE sql AS 'CREATE TEMP TABLE decoy (a int); SELECT true';
+ALTER TABLE authored.t ALTER a TYPE numeric;
+--> ERROR 42501

@@ -196,3 +196,53 @@ REFRESH MATERIALIZED VIEW CONCURRENTLY own;
 SELECT * FROM own ORDER BY g;
 --> 1|9
 --> 2|9
+
+-- CONCURRENTLY keeps, changes, adds and removes rows.
+CREATE TABLE stock (id int, code text, price numeric, note text);
+INSERT INTO stock VALUES (1, 'a', 1.0, repeat('x', 5000)), (2, 'b', 2, NULL), (3, 'c', 3, repeat('y', 5000)), (4, 'd', 4, ''), (NULL, NULL, 5, ''), (NULL, NULL, 6, '');
+--> COUNT 6
+CREATE MATERIALIZED VIEW stock_copy AS SELECT * FROM stock;
+--> COUNT 6
+CREATE UNIQUE INDEX ON stock_copy (id);
+CREATE UNIQUE INDEX ON stock_copy (code);
+UPDATE stock SET price = 1.00 WHERE id = 1;
+--> COUNT 1
+UPDATE stock SET id = 5 WHERE id = 4;
+--> COUNT 1
+DELETE FROM stock WHERE price = 5;
+--> COUNT 1
+REFRESH MATERIALIZED VIEW CONCURRENTLY stock_copy;
+SELECT id, code, price::text, length(note) FROM stock_copy ORDER BY id;
+--> 1|a|1.00|5000
+--> 2|b|2|NULL
+--> 3|c|3|5000
+--> 5|d|4|0
+--> NULL|NULL|6|0
+BEGIN;
+UPDATE stock SET code = translate(code, 'ab', 'ba');
+--> COUNT 5
+REFRESH MATERIALIZED VIEW CONCURRENTLY stock_copy;
+SAVEPOINT s;
+DELETE FROM stock;
+--> COUNT 5
+REFRESH MATERIALIZED VIEW CONCURRENTLY stock_copy;
+SELECT count(*) FROM stock_copy;
+--> 0
+ROLLBACK TO s;
+UPDATE stock SET note = 'z' WHERE id = 1;
+--> COUNT 1
+REFRESH MATERIALIZED VIEW CONCURRENTLY stock_copy;
+COMMIT;
+SELECT id, code, length(note) FROM stock_copy WHERE code >= 'a' ORDER BY code;
+--> 2|a|NULL
+--> 1|b|1
+--> 3|c|5000
+--> 5|d|0
+INSERT INTO stock VALUES (3, 'e', 0, '');
+--> COUNT 1
+REFRESH MATERIALIZED VIEW CONCURRENTLY stock_copy;
+--> ERROR 23505
+UPDATE stock SET id = 6, code = 'c' WHERE code = 'e';
+--> COUNT 1
+REFRESH MATERIALIZED VIEW CONCURRENTLY stock_copy;
+--> ERROR 23505

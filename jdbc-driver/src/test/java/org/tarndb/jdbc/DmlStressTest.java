@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
@@ -12,9 +13,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
+import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +59,77 @@ class DmlStressTest {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** Swaps and overwrites positions. The deferred trigger, which makes the checks events, counts the commits. */
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"read_committed", "repeatable_read", "serializable"})
+    void deferrableKeyStaysUnique(String isolation) throws Exception {
+        String url = "jdbc:tarn:" + directory + ";isolation=" + isolation;
+        ExecutorService threads = Executors.newFixedThreadPool(WORKERS);
+        try (Connection connection = DriverManager.getConnection(url)) {
+            run(connection, """
+                    CREATE TABLE item (id int PRIMARY KEY, position int UNIQUE INITIALLY DEFERRED);
+                    INSERT INTO item SELECT n, n FROM generate_series(0, 11) n;
+                    CREATE TABLE log (id int);
+                    CREATE FUNCTION log() RETURNS trigger LANGUAGE plpgsql
+                        AS 'BEGIN INSERT INTO log VALUES (new.id); RETURN new; END';
+                    CREATE CONSTRAINT TRIGGER log AFTER UPDATE ON item INITIALLY DEFERRED
+                        FOR EACH ROW EXECUTE FUNCTION log()""");
+            List<Future<Integer>> workers = new ArrayList<>();
+            for (int i = 0; i < WORKERS; i++) {
+                Random random = new Random(i);
+                workers.add(threads.submit(() -> {
+                    try (Connection worker = DriverManager.getConnection(url)) {
+                        return moveItems(worker, random);
+                    }
+                }));
+            }
+            long updates = 0;
+            for (Future<Integer> worker : workers) {
+                updates += worker.get();
+            }
+            assertNotEquals(0, updates);
+            assertEquals(List.of(updates), column(connection, "SELECT count(*) FROM log"));
+            assertEquals(List.of("OK", "OK"), column(connection, "CHECK TABLE item"));
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** Returns the number of committed row updates. */
+    private static int moveItems(Connection connection, Random random) throws SQLException {
+        connection.setAutoCommit(false);
+        int committed = 0;
+        for (int i = 0; i < Integer.getInteger("rounds", 100); i++) {
+            assertEquals(List.of(12L), column(connection, "SELECT count(DISTINCT position + 0) FROM item"));
+            int id = random.nextInt(12);
+            int position = random.nextInt(16);
+            try {
+                Object old = column(
+                                connection,
+                                "UPDATE item SET position = " + position + " WHERE id = " + id
+                                        + " RETURNING old.position")
+                        .get(0);
+                int updates = 1
+                        + (random.nextInt(4) == 0
+                                ? 0
+                                : run(
+                                        connection,
+                                        "UPDATE item SET position = " + old + " WHERE position = " + position
+                                                + " AND id <> " + id));
+                run(connection, "SET CONSTRAINTS ALL " + (random.nextBoolean() ? "IMMEDIATE" : "DEFERRED"));
+                connection.commit();
+                committed += updates;
+            } catch (SQLException e) {
+                if (!e.getSQLState().matches("23505|40001|40P01")) {
+                    throw e;
+                }
+                connection.rollback();
+            }
+        }
+        return committed;
     }
 
     private static void work(Connection connection, boolean mayRetry) throws SQLException {

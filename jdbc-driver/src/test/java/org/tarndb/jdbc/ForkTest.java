@@ -85,6 +85,30 @@ class ForkTest {
     }
 
     @Test
+    void routinesTriggersAndMaterializedViewsAreIndependent() throws SQLException {
+        run(template, """
+                CREATE TYPE pair AS (n int, s text);
+                CREATE TABLE audit (p pair);
+                CREATE FUNCTION label() RETURNS text RETURN 'old';
+                CREATE FUNCTION log() RETURNS trigger LANGUAGE plpgsql
+                    AS 'BEGIN INSERT INTO audit (p.n, p.s) VALUES (new.v, label()); RETURN new; END';
+                CREATE TRIGGER log AFTER INSERT ON keyless FOR EACH ROW EXECUTE FUNCTION log();
+                INSERT INTO keyless VALUES (2);
+                CREATE MATERIALIZED VIEW m AS SELECT p::text FROM audit ORDER BY 1;
+                CREATE UNIQUE INDEX ON m (p)""");
+        try (Connection fork = connect(";template=" + name)) {
+            run(template, "CREATE OR REPLACE FUNCTION label() RETURNS text RETURN 'new'");
+            run(fork, "ALTER TYPE pair ADD ATTRIBUTE extra int");
+            for (Connection copy : List.of(template, fork)) {
+                assertEquals(List.of("(2,old)"), column(copy, "TABLE m"));
+                run(copy, "INSERT INTO keyless VALUES (3); REFRESH MATERIALIZED VIEW CONCURRENTLY m");
+            }
+            assertEquals(List.of("(2,old)", "(3,new)"), column(template, "TABLE m ORDER BY 1"));
+            assertEquals(List.of("(2,old,)", "(3,old,)"), column(fork, "TABLE m ORDER BY 1"));
+        }
+    }
+
+    @Test
     void omitsUncommittedChangesLocksAndTemporaryTables() throws SQLException {
         run(template, "CREATE TEMP TABLE scratch (id serial); INSERT INTO scratch DEFAULT VALUES");
         run(template, "BEGIN; DELETE FROM t");

@@ -95,6 +95,16 @@ class MaterializedViewTest {
     }
 
     @Test
+    void concurrentRefreshWritesOnlyDifferences() throws SQLException {
+        run(first, "INSERT INTO t SELECT generate_series(5, 500)", "REFRESH MATERIALIZED VIEW m");
+        run(second, "BEGIN ISOLATION LEVEL REPEATABLE READ", "TABLE m");
+        run(first, "UPDATE t SET x = 0 WHERE x = 1", "REFRESH MATERIALIZED VIEW CONCURRENTLY m");
+        // A refresh replaces even the rows that its read snapshot lacks.
+        run(second, "REFRESH MATERIALIZED VIEW CONCURRENTLY m", "COMMIT");
+        assertEquals(List.of("1 500"), run(first, "SELECT min(x) || ' ' || count(*) FROM m"));
+    }
+
+    @Test
     void followsOnlineChangeOfItsTable() throws SQLException {
         run(first, "CREATE MATERIALIZED VIEW j AS SELECT y FROM t, (SELECT 1 AS y) s");
         run(first, "ALTER TABLE t ADD y serial ONLINE", "REFRESH MATERIALIZED VIEW j");

@@ -5,12 +5,16 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
@@ -107,13 +111,15 @@ public final class RowWriter {
     /** Inserts a row encoded in the table's layout. Assigns a row ID if the table has no primary key. */
     public void insert(TableDef table, byte[] row) {
         TableDef current = lockTable(table);
+        byte[] key = current.hasPrimaryKey()
+                ? current.keyCodec().keyOf(current.layout(), row)
+                : KeyCodec.ROW_ID.encode(transaction.context().nextRowId(table.id()));
         if (hasForeignKeys(current)) {
-            foreignKeys().beforeInsert(current, row);
+            foreignKeys().beforeInsert(current, key, row);
         }
         if (current.hasPrimaryKey()) {
-            insertAt(current, current.keyCodec().keyOf(current.layout(), row), row);
+            insertAt(current, key, row);
         } else {
-            byte[] key = KeyCodec.ROW_ID.encode(transaction.context().nextRowId(table.id()));
             put(current, key, null, row);
         }
     }
@@ -127,6 +133,11 @@ public final class RowWriter {
     public Upsert upsert(TableDef table, Upsert.@Nullable Arbiters arbiters, @Nullable LockMode updateMode) {
         lockTable(table);
         return new Upsert(this, statement, view.table(table), arbiters, updateMode);
+    }
+
+    /** Starts replacing the rows of a locked materialized view, which are matched by a unique index. */
+    public RowReplacement replaceAll(TableDef table, IndexDef key) {
+        return new RowReplacement(this, statement, view.table(lockTable(table)), key);
     }
 
     /** Checks the unique keys written so far, instead of leaving them to the end of the statement. */
@@ -143,6 +154,11 @@ public final class RowWriter {
             triggers = new StatementTriggers(statement);
         }
         return triggers;
+    }
+
+    /** Returns whether the statement has met a relation with triggers so far. */
+    public boolean hasTriggers() {
+        return triggers != null;
     }
 
     UniqueChecks uniqueChecks() {
@@ -304,11 +320,12 @@ public final class RowWriter {
         TableDef table = statement.currentTable(planned);
         byte[] originalKey = key;
         byte[] keyed = statement.values().attachKeys(table, newRow);
+        byte[] newKey = table.hasPrimaryKey() ? table.keyCodec().keyOf(table.layout(), keyed) : key;
         if (hasForeignKeys(table)) {
             originalKey = foreignKeys().originalKey(table, key);
-            foreignKeys().beforeUpdate(table, key, statement.values().attachKeys(table, oldRow), keyed);
+            foreignKeys().beforeUpdate(table, key, statement.values().attachKeys(table, oldRow), newKey, keyed);
         }
-        byte[] newKey = table.hasPrimaryKey() ? table.keyCodec().keyOf(table.layout(), keyed) : key;
+
         if (Arrays.equals(key, newKey)) {
             put(table, key, oldRow, newRow);
         } else {
@@ -557,7 +574,7 @@ public final class RowWriter {
             }
             if (!index.index().isAlwaysUnique()) {
                 if (newKey != null) {
-                    uniqueChecks.addDeferrable(index, newKey, rowKey);
+                    addDeferrableKey(index, newKey, rowKey);
                 }
                 continue;
             }
@@ -568,6 +585,18 @@ public final class RowWriter {
             if (newKey != null) {
                 statement.lockKey(table, LockKey.uniqueKey(indexId, newKey), LockMode.EXCLUSIVE);
                 uniqueChecks.add(index, newKey, rowKey);
+            }
+        }
+    }
+
+    private void addDeferrableKey(IndexEntries index, byte[] key, byte[] rowKey) {
+        uniqueChecks.addDeferrable(index, key, rowKey);
+        if (statement.catalog().hasDeferrableTriggers()
+                && index.index().isActive()
+                && transaction.constraintModes().isDeferred(index.index())) {
+            endBulkInsert();
+            if (uniqueChecks.findHolder(index.table(), index, key) != null) {
+                new DeferredTriggers(statement).addCheck(index.table(), index.index(), key, rowKey);
             }
         }
     }
@@ -643,8 +672,14 @@ public final class RowWriter {
         foreignKeys().checkAll(filter);
     }
 
-    /** Runs the deferred checks of a foreign key now. */
-    public void checkIfDeferred(ForeignKeyDef key) {
+    /**
+     * Throws OBJECT_IN_USE if changes to a table have deferred any foreign key checks. Runs the checks that changes to
+     * the referenced table have deferred, because the commit may no longer run them.
+     */
+    public void beforeAlterConstraint(TableDef table, ForeignKeyDef key) {
+        if (transaction.constraintModes().hasPending(table.id())) {
+            throw DeferredTriggers.pendingError(table);
+        }
         checkForeignKeys(
                 other -> other.id() == key.id() && transaction.constraintModes().isDeferred(key));
     }
@@ -679,18 +714,35 @@ public final class RowWriter {
      */
     public void setConstraints(@Nullable List<Deferral.Constraint> keys, boolean deferred) {
         ConstraintModes before = transaction.constraintModes();
-        ConstraintModes after = keys == null
-                ? before.withAll(deferred, transaction.changes())
-                : before.with(keys, deferred, transaction.changes());
-        if (!deferred) {
-            Predicate<Deferral.Constraint> due = key -> before.isDeferred(key) && !after.isDeferred(key);
-            uniqueChecks.checkWriteSet(index -> due.test(index.index()) && !UniqueChecks.isDeferred(index, after));
-            checkForeignKeys(due::test);
-        }
+        UnaryOperator<ConstraintModes> change = modes -> keys == null
+                ? modes.withAll(deferred, transaction.changes())
+                : modes.with(keys, deferred, transaction.changes());
+        ConstraintModes after = change.apply(before);
         transaction.setConstraintModes(after);
-        if (!deferred) {
-            new DeferredTriggers(statement).fire(trigger -> !after.isDeferred(trigger));
+        if (deferred) {
+            return;
         }
+        fireDeferred(constraint -> !after.isDeferred(constraint));
+
+        // A trigger may have changed the modes again. The checks start from what was checked before this statement.
+        ConstraintModes fired = transaction.constraintModes();
+        transaction.setConstraintModes(before);
+        Predicate<Deferral.Constraint> due = key -> (before.isDeferred(key) || fired.isDeferred(key))
+                && (keys == null || keys.stream().anyMatch(named -> named.id() == key.id()));
+        uniqueChecks.checkWriteSet(index -> due.test(index.index()) && !UniqueChecks.isDeferred(index, after));
+        checkForeignKeys(due::test);
+        transaction.setConstraintModes(change.apply(fired));
+    }
+
+    /** Fires the deferred events of some constraints. */
+    void fireDeferred(Predicate<Deferral.Constraint> selected) {
+        new DeferredTriggers(statement).fire(selected, (table, constraint, key, rowKey) -> {
+            if (constraint instanceof ForeignKeyDef foreignKey) {
+                foreignKeys().checkKey(new ForeignKeyReference(table, foreignKey), key, rowKey == null);
+            } else {
+                uniqueChecks.check(table.entries((IndexDef) constraint), key, Objects.requireNonNull(rowKey));
+            }
+        });
     }
 
     /** Applies the row changes of referential actions. */

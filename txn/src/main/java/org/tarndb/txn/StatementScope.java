@@ -11,7 +11,6 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.schema.SchemaEditor;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
-import org.tarndb.txn.trigger.DeferredTriggers;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 
@@ -79,7 +78,7 @@ public final class StatementScope {
 
     /** Fires the events of all deferred triggers, including those that these triggers cause. */
     public void fireDeferredTriggers() {
-        new DeferredTriggers(statement).fire(trigger -> true);
+        rows.fireDeferred(constraint -> true);
     }
 
     RunningStatement statement() {

@@ -75,7 +75,7 @@ final class UniqueChecks {
     void runAll() {
         run();
         if (deferrableKeys != null) {
-            deferrableKeys.drain(item -> check(new AddedKey(item.tag().table(), item.tag(), item.get(0), item.get(1))));
+            deferrableKeys.drain(item -> check(item.tag(), item.get(0), item.get(1)));
         }
     }
 
@@ -99,7 +99,7 @@ final class UniqueChecks {
             if (key != null
                     && index.mustBeUnique(key)
                     && !Arrays.equals(key, keyOf(index, statement.rowIn(statement.tip(), index.table(), rows.key())))) {
-                check(new AddedKey(index.table(), index, key, rows.key()));
+                check(index, key, rows.key());
             }
         }
     }
@@ -117,11 +117,13 @@ final class UniqueChecks {
     /** Checks all added keys. Throws UNIQUE_VIOLATION. */
     void run() {
         if (addedKeys != null) {
-            addedKeys.drain(item -> check(new AddedKey(item.tag().table(), item.tag(), item.get(0), item.get(1))));
+            addedKeys.drain(item -> check(item.tag(), item.get(0), item.get(1)));
         }
     }
 
-    private void check(AddedKey added) {
+    /** Checks a key that a row has received. Throws UNIQUE_VIOLATION. */
+    void check(IndexEntries index, byte[] key, byte[] rowKey) {
+        AddedKey added = new AddedKey(index.table(), index, key, rowKey);
         statement.cancellation().throwIfCancelled();
         SortedStore own = transaction.changes().writeSet().changesOf(added.table.id());
         byte[] row = own.get(added.rowKey);

@@ -133,6 +133,18 @@ class ClusterTest {
                 CREATE TRIGGER bump BEFORE UPDATE ON k FOR EACH ROW EXECUTE FUNCTION bump()""");
         cluster.run(leader, "UPDATE k SET id = 2 WHERE id = 1; UPDATE k SET id = 1 WHERE n = 0");
         assertEquals("2 1", cluster.run(follower, "SELECT string_agg(n::text, ' ' ORDER BY id) FROM k"));
+        cluster.run(leader, """
+                CREATE TYPE pair AS (n int);
+                CREATE TABLE pairs AS SELECT ROW(id)::pair AS p FROM k;
+                ALTER TYPE pair ADD ATTRIBUTE s text;
+                CREATE FUNCTION labeled() RETURNS SETOF pair LANGUAGE plpgsql AS $$ DECLARE v pair; BEGIN
+                    FOR v IN SELECT (p).* FROM pairs ORDER BY 1 LOOP
+                        BEGIN v.s := 1 / (v.n - 1); EXCEPTION WHEN division_by_zero THEN v.s := 'none'; END;
+                        RETURN NEXT v;
+                    END LOOP;
+                END $$""");
+        assertEquals("(1,none) (2,1)", cluster.run(follower, "SELECT string_agg(v::text, ' ') FROM labeled() v"));
+        assertFails("25006", cluster.address(leader), () -> cluster.run(follower, "DO 'BEGIN DELETE FROM pairs; END'"));
         assertFails("25006", "follower", () -> cluster.run(follower, "LISTEN c"));
         cluster.run(leader, "CREATE MATERIALIZED VIEW drawn AS SELECT random() WITH NO DATA; NOTIFY c");
         cluster.run(leader, "REFRESH MATERIALIZED VIEW drawn");

@@ -63,6 +63,13 @@ class ExternalClientsTest {
     }
 
     @Test
+    void psqlShowsNotifications() throws IOException {
+        assertContains(
+                "Asynchronous notification \"jobs\" with payload \"new\" received from server process with PID",
+                psql("LISTEN jobs; NOTIFY jobs, 'new'"));
+    }
+
+    @Test
     void pgbenchRunsInAllModesAndDuringOnlineBuild() throws Exception {
         ExternalPrograms.run("pgbench", "-iq", "-IdtGvp", address);
         ExternalPrograms.run("pgbench", "-iq", "--foreign-keys", address);

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
+import org.postgresql.PGNotification;
 import org.postgresql.copy.CopyManager;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.PSQLWarning;
@@ -123,6 +124,18 @@ class JavaClientsTest {
             assertEquals(
                     "PL/pgSQL function numbers(integer) line 2 at RAISE",
                     error.getServerErrorMessage().getWhere());
+        }
+    }
+
+    @Test
+    void receivesNotificationsWhileIdle() throws SQLException {
+        try (Connection connection = server.connect("");
+                Statement statement = connection.createStatement()) {
+            statement.execute("LISTEN jobs");
+            server.run("BEGIN; NOTIFY jobs, 'undone'; ROLLBACK; SELECT pg_notify('jobs', 'größe')");
+            PGNotification[] received = connection.unwrap(PGConnection.class).getNotifications(0);
+            assertEquals(1, received.length);
+            assertEquals("jobs größe", received[0].getName() + " " + received[0].getParameter());
         }
     }
 

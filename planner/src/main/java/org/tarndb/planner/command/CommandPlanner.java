@@ -152,9 +152,7 @@ public final class CommandPlanner {
                 long id = Objects.requireNonNull(
                                 names.catalog().findPart(table.id(), Namespace.CONSTRAINT, resolved.name()))
                         .part();
-                Deferral.Constraint found = table.foreignKey(id) != null
-                        ? table.foreignKey(id)
-                        : table.index(id) != null ? table.index(id) : table.trigger(id);
+                Deferral.Constraint found = table.deferralOf(id);
                 if (found != null && found.deferral().isDeferrable()) {
                     keys.add(found);
                 } else if (node.deferred()) {

@@ -60,6 +60,11 @@ public final class SessionRowEvaluator implements RowEvaluator {
     }
 
     @Override
+    public void runAsOwner(long ownerId, Runnable action) {
+        triggers.runAsOwner(ownerId, action);
+    }
+
+    @Override
     public TriggerEvaluator triggers() {
         return triggers;
     }

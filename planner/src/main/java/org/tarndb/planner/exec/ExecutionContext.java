@@ -184,6 +184,10 @@ public final class ExecutionContext implements PooledContext {
         return bindings.orderSensitive;
     }
 
+    public void setOrderSensitive() {
+        bindings.orderSensitive = true;
+    }
+
     @Override
     public QueryMemory memory() {
         return memory;

@@ -134,13 +134,6 @@ final class RoutineCalls {
         }
     }
 
-    /** Calls a trigger function as another user. */
-    @Nullable
-    Object callAs(UserDef user, StatementContext caller, Routine routine, TriggerData trigger) {
-        return runAs(
-                user, Map.of(), () -> inNewContext(caller, own -> call(own, routine, new Object[0], null, trigger)));
-    }
-
     /** Runs an action in a context that has the current user and settings. */
     private @Nullable Object inNewContext(
             StatementContext caller, Function<StatementContext, @Nullable Object> action) {

@@ -12,7 +12,6 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.constraint.TriggerConditions;
 import org.tarndb.planner.exec.modify.RowExpr;
-import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
@@ -62,12 +61,24 @@ final class SessionTriggers implements TriggerEvaluator {
         Authorizer current = session.identity().authorizer();
         if (current.userId() == userId) {
             action.run();
+            return;
+        }
+        UserDef user = current.catalog().access().user(userId);
+        if (user == null) {
+            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "the user of a trigger has been dropped");
+        }
+        session.routines().runAs(user, Map.of(), () -> {
+            action.run();
+            return true;
+        });
+    }
+
+    @Override
+    public void runAsOwner(long ownerId, Runnable action) {
+        if (currentUserId() == ownerId) {
+            action.run();
         } else {
-            UserDef user = Objects.requireNonNull(current.catalog().access().user(userId));
-            session.routines().runAs(user, Map.of(), () -> {
-                action.run();
-                return true;
-            });
+            session.identity().runRestricted(() -> runAs(ownerId, action));
         }
     }
 
@@ -121,13 +132,13 @@ final class SessionTriggers implements TriggerEvaluator {
         int levels = call.inAction() ? 2 : 1;
         depth += levels;
         try {
-            return invoke(routine, call, catalog) instanceof List<?> row ? row.toArray() : null;
+            return invoke(routine, call) instanceof List<?> row ? row.toArray() : null;
         } finally {
             depth -= levels;
         }
     }
 
-    private @Nullable Object invoke(Routine routine, Call call, Catalog catalog) {
+    private @Nullable Object invoke(Routine routine, Call call) {
         TriggerDef trigger = call.trigger();
         Map<String, Iterable<List<@Nullable Object>>> tables =
                 trigger.hasTransitionTables() ? new HashMap<>() : Map.of();
@@ -147,16 +158,7 @@ final class SessionTriggers implements TriggerEvaluator {
                 call.oldRow() == null ? null : Arrays.asList(call.oldRow()),
                 call.newRow() == null ? null : Arrays.asList(call.newRow()),
                 tables);
-        StatementContext caller = session.executor().currentContext();
-        if (call.userId() == null || call.userId() == currentUserId()) {
-            return session.routines().call(caller, routine, new Object[0], null, data);
-        }
-        UserDef user = catalog.access().user(call.userId());
-        if (user == null) {
-            throw new TarnException(
-                    ErrorCode.UNDEFINED_OBJECT, "the user of trigger \"" + trigger.name() + "\" has been dropped");
-        }
-        return session.routines().callAs(user, caller, routine, data);
+        return session.routines().call(session.executor().currentContext(), routine, new Object[0], null, data);
     }
 
     /** Skips an update unless it changes how some value is stored, as from 1.0 to 1.00. */

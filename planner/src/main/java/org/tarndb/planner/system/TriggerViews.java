@@ -18,7 +18,7 @@ import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.type.TypeOids;
 
-/** The views that describe triggers.  */
+/** The views that describe triggers. */
 final class TriggerViews {
     /** A trigger for one of its events, or for one of its columns. */
     private record Use<T>(PgTrigger owner, T item) {

@@ -108,6 +108,57 @@ class SequenceCrashTest {
     }
 
     @Test
+    @Tag("both-tiers")
+    void keepsEffectsOfRoutinesAndTriggersAtomicAfterPowerFailure() {
+        SimulatedFileSystem initial = runAndCrash(
+                new SimulatedFileSystem(),
+                "CREATE TYPE pair AS (n int)",
+                "CREATE TABLE t (p pair UNIQUE INITIALLY DEFERRED)",
+                "CREATE TABLE audit (r t)",
+                "CREATE MATERIALIZED VIEW m AS SELECT (p).n, p FROM t",
+                "CREATE UNIQUE INDEX ON m (n)",
+                "CREATE FUNCTION version() RETURNS int RETURN 0",
+                "CREATE FUNCTION log() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit SELECT new; RETURN new; END'",
+                "CREATE CONSTRAINT TRIGGER log AFTER INSERT ON t INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION log()",
+                """
+                CREATE PROCEDURE step(i int) LANGUAGE plpgsql AS $$ BEGIN
+                    INSERT INTO t (p.n) VALUES (i);
+                    SET CONSTRAINTS ALL IMMEDIATE;
+                    EXECUTE format('ALTER TYPE pair ADD ATTRIBUTE a%s text', i);
+                    EXECUTE format('CREATE OR REPLACE FUNCTION public.version() RETURNS int RETURN %s', i);
+                    REFRESH MATERIALIZED VIEW CONCURRENTLY m;
+                END $$""");
+        boolean finished = false;
+        for (long cut = 0; !finished; cut += Sweep.stride(7)) {
+            SimulatedFileSystem files = initial.kill();
+            AtomicLong confirmed = new AtomicLong();
+            String name = "power cut at change " + cut;
+            files.cutPowerAt(cut);
+            try {
+                withDatabase(files, client -> {
+                    for (int i = 1; i <= 3; i++) {
+                        client.run("CALL step(" + i + ")");
+                        confirmed.set(i);
+                        client.run(i == 1 ? "CHECKPOINT" : "SELECT 1");
+                    }
+                });
+                finished = true;
+            } catch (TarnException e) {
+                assertNotEquals(ErrorCode.INTERNAL_ERROR, e.code(), name);
+            }
+            withDatabase(files.crash(cut), client -> {
+                long steps = number(client, "SELECT public.version()") + 1;
+                assertTrue(steps > confirmed.get(), name);
+                client.run("CALL step(" + steps + ")");
+                assertEquals(List.of(List.of(steps, steps, steps + 1)), client.rows("""
+                                SELECT count(*), count(DISTINCT m.n), (SELECT count(*) FROM jsonb_each(to_jsonb(
+                                    (SELECT p FROM m WHERE n = 1))))
+                                FROM audit LEFT JOIN t ON (r).p = t.p LEFT JOIN m ON m.p = t.p"""), name);
+            });
+        }
+    }
+
+    @Test
     void syncsJournalOncePerBlockOfValues() {
         withDatabase(runAndCrash(new SimulatedFileSystem(), "CREATE SEQUENCE s"), client -> {
             for (int i = 1; i <= 10_000; i++) {

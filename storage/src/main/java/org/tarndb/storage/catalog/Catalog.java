@@ -109,6 +109,10 @@ public final class Catalog {
         return graph.altered().values();
     }
 
+    public boolean hasDeferrableTriggers() {
+        return !graph.deferring().isEmpty();
+    }
+
     public @Nullable TableDef table(long id) {
         return object(id) instanceof TableDef table ? table : null;
     }

@@ -14,6 +14,7 @@ import org.tarndb.storage.tree.IdMap;
  * @param containers the IDs of the objects by ID of their indexes and constraints
  * @param references the foreign keys by ID of the referenced table, which every row change needs
  * @param altered the tables that have a job, by ID
+ * @param deferring the tables that have a deferrable trigger, by ID
  */
 record ObjectGraph(
         IdMap<Outline> outlines,
@@ -21,10 +22,17 @@ record ObjectGraph(
         IdIndex<ObjectAddress, List<Dependency>> dependents,
         IdIndex<Long, Long> containers,
         IdMap<List<ForeignKeyReference>> references,
-        IdMap<TableDef> altered) {
+        IdMap<TableDef> altered,
+        IdMap<TableDef> deferring) {
     static ObjectGraph of(List<SchemaObject> objects) {
         ObjectGraph graph = new ObjectGraph(
-                IdMap.empty(), new IdIndex<>(), new IdIndex<>(), new IdIndex<>(), IdMap.empty(), IdMap.empty());
+                IdMap.empty(),
+                new IdIndex<>(),
+                new IdIndex<>(),
+                new IdIndex<>(),
+                IdMap.empty(),
+                IdMap.empty(),
+                IdMap.empty());
         // The second pass completes the outlines that refer to later objects.
         for (int pass = 0; pass < 2; pass++) {
             for (SchemaObject object : objects) {
@@ -58,7 +66,15 @@ record ObjectGraph(
                         id, before == null ? Map.of() : before.partIds, after == null ? Map.of() : after.partIds),
                 referencesWith(id, object),
                 altered.with(
-                        id, object instanceof TableDef table && !table.jobs().isEmpty() ? table : null));
+                        id, object instanceof TableDef table && !table.jobs().isEmpty() ? table : null),
+                deferring.with(
+                        id,
+                        object instanceof TableDef table
+                                        && table.triggers().stream()
+                                                .anyMatch(trigger ->
+                                                        trigger.deferral().isDeferrable())
+                                ? table
+                                : null));
     }
 
     private IdMap<List<ForeignKeyReference>> referencesWith(long id, @Nullable SchemaObject object) {

@@ -304,6 +304,11 @@ public final class TableDef implements SchemaObject {
         return changed;
     }
 
+    /** Returns the foreign key, index or trigger with an ID, or null. */
+    public Deferral.@Nullable Constraint deferralOf(long id) {
+        return foreignKey(id) != null ? foreignKey(id) : index(id) != null ? index(id) : trigger(id);
+    }
+
     /** Returns a copy with only some of the CHECK constraints, for checking rows against them. */
     public TableDef retainChecks(Predicate<CheckDef> retained) {
         return toBuilder().checks(without(checks, retained.negate())).build();
@@ -557,13 +562,17 @@ public final class TableDef implements SchemaObject {
      * triggers. These are the properties that cannot change while another transaction writes to the table (I9).
      */
     public boolean hasSameDefinition(TableDef other) {
+        return this == other || (hasSameRowRules(other) && triggers.equals(other.triggers));
+    }
+
+    /** Behaves like {@link #hasSameDefinition}, but ignores the triggers. */
+    public boolean hasSameRowRules(TableDef other) {
         return this == other
                 || (layout().schemaId() == other.layout().schemaId()
                         && name().equals(other.name())
                         && Objects.equals(query(), other.query())
                         && (columns.equals(other.columns) || declaredColumns().equals(other.declaredColumns()))
                         && primaryKey().equals(other.primaryKey())
-                        && triggers.equals(other.triggers)
                         && (checks() == other.checks() || conditions().equals(other.conditions())));
     }
 

@@ -26,6 +26,8 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.trigger.DeferredTriggers;
 import org.tarndb.txn.trigger.StatementTriggers;
 import org.tarndb.txn.trigger.StatementTriggers.Step;
 import org.tarndb.txn.view.WriteSet;
@@ -98,15 +100,15 @@ public final class ForeignKeyEnforcer {
         return false;
     }
 
-    public void beforeInsert(TableDef table, byte[] row) {
+    public void beforeInsert(TableDef table, byte[] key, byte[] row) {
         listChecksIfDisabled(table);
-        trackReferences(table, null, null, row);
+        trackReferences(table, key, null, key, row);
     }
 
-    public void beforeUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+    public void beforeUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newKey, byte[] newRow) {
         listChecksIfDisabled(table);
         trackKeyRemoval(table, key, oldRow, newRow);
-        trackReferences(table, key, oldRow, newRow);
+        trackReferences(table, key, oldRow, newKey, newRow);
     }
 
     public void beforeDelete(TableDef table, byte[] key, byte[] oldRow) {
@@ -166,18 +168,19 @@ public final class ForeignKeyEnforcer {
         actions.recordMove(table, key, originalKey);
     }
 
-    private void trackReferences(TableDef table, byte @Nullable [] rowKey, byte @Nullable [] oldRow, byte[] newRow) {
+    private void trackReferences(
+            TableDef table, byte[] rowKey, byte @Nullable [] oldRow, byte[] newKey, byte[] newRow) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
             if (isDisabled(table, foreignKey)) {
                 continue;
             }
             ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
             boolean notValid = statement.transaction().constraintModes().listsChecksOf(foreignKey);
+            boolean deferred = statement.transaction().constraintModes().isDeferred(foreignKey);
             // As in PostgreSQL, only a transaction's first update of a row can keep a missing reference.
-            if (rowKey != null
-                    && oldRow != null
+            if (oldRow != null
                     && mapping.haveSameReference(oldRow, newRow)
-                    && !(notValid
+                    && !((notValid || deferred)
                             && statement
                                             .changes()
                                             .writeSet()
@@ -187,8 +190,10 @@ public final class ForeignKeyEnforcer {
                 continue;
             }
             byte[] key = mapping.referencedBy(newRow);
-            if (key != null
-                    && (notValid || !statement.transaction().constraintModes().isDeferred(foreignKey))) {
+            if (deferred && (key != null || oldRow == null)) {
+                recordDeferral(table, mapping, key, newKey);
+            }
+            if (key != null && (notValid || !deferred)) {
                 ForeignKeyMapping locked = lockTables(mapping);
                 if (locked != null && !addedReferences.defer(locked, key)) {
                     scheduleCheck(table, locked, key, false);
@@ -223,8 +228,33 @@ public final class ForeignKeyEnforcer {
             // The default may be the removed key. PostgreSQL never defers this check.
             if (removal.action() == ReferentialAction.SET_DEFAULT || !removedKeys.defer(mapping, key)) {
                 scheduleCheck(table, mapping, key, true);
+            } else if (removal.action() == ReferentialAction.NO_ACTION) {
+                recordDeferral(table, mapping, key, null);
             }
         }
+    }
+
+    /** Records that a change to a table has deferred a check, and its position among any deferred triggers. */
+    private void recordDeferral(
+            TableDef table, ForeignKeyMapping mapping, byte @Nullable [] key, byte @Nullable [] rowKey) {
+        TransactionState transaction = statement.transaction();
+        transaction.setConstraintModes(transaction.constraintModes().withPending(mapping.key(), table.id()));
+        if (key != null && statement.catalog().hasDeferrableTriggers()) {
+            Runnable queue =
+                    () -> new DeferredTriggers(statement).addCheck(mapping.referencing(), mapping.key(), key, rowKey);
+            StatementTriggers triggers = target.triggers(false);
+            if (triggers == null) {
+                queue.run();
+            } else {
+                triggers.atKeyPosition(table, queue);
+            }
+        }
+    }
+
+    /** Checks one key that a referencing row has gained, or that a referenced row has lost. */
+    public void checkKey(ForeignKeyReference reference, byte[] key, boolean removed) {
+        addCheck(removed ? removedKeys : addedReferences, ForeignKeyMapping.of(statement.catalog(), reference), key);
+        check();
     }
 
     /** As in PostgreSQL, an ON UPDATE rule also applies if the new key is equal but written differently. */

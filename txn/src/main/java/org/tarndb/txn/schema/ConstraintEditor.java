@@ -180,7 +180,7 @@ public final class ConstraintEditor {
             if (check.name().equals(name)) {
                 if (!check.validated()) {
                     recordScan(table, DdlPlan.Work.Kind.CHECK, name);
-                    validate(table, check, statement.defers(table.id()));
+                    schema.runAsOwner(table, () -> validate(table, check, statement.defers(table.id())));
                 }
                 return;
             }

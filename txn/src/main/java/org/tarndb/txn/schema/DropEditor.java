@@ -74,6 +74,8 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
             if (name != null) {
                 statement.lock(CatalogLocks.ofName(new ObjectName(object.name().schema(), name)), LockMode.EXCLUSIVE);
             }
+        } else if (object != null && statement.catalog().contains(address.as(ObjectKind.TRIGGER))) {
+            statement.despiteOuterUse(() -> schema.lockAltered(object));
         } else if (object != null) {
             schema.lockAltered(object);
         }

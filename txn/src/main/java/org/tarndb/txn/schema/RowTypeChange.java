@@ -1,6 +1,7 @@
 package org.tarndb.txn.schema;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -45,7 +46,8 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
             ColumnDef column = after.columns().get(after.columns().size() - 1);
             converted = after instanceof TableDef
                     && (column.effectiveDefault() != null
-                            || (column.domain() != null && column.domain().hasConstraints()));
+                            || (column.scalarDomain() != null
+                                    && Objects.requireNonNull(column.domain()).hasConstraints()));
         }
         Set<SchemaObject> users = schema.lockUsersOf(before);
         for (SchemaObject user : users) {

@@ -391,6 +391,17 @@ public final class SchemaEditor {
         new DeferredTriggers(statement).requireNone(table);
     }
 
+    /** Evaluates expressions that an object's owner has written, without giving them the current user's privileges. */
+    public void runAsOwner(SchemaObject object, Runnable action) {
+        long owner = statement.catalog().access().acl(ObjectAddress.of(object)).owner();
+        transaction.evaluator().runAsOwner(owner, action);
+    }
+
+    /** Locks a table or view to change only its triggers. An enclosing statement keeps the ones that it started with. */
+    public void lockTriggers(SchemaObject relation, LockMode mode) {
+        statement.despiteOuterUse(() -> lock(relation, mode));
+    }
+
     /** Sets a comment, or removes it if the text is null. */
     public void setComment(ObjectAddress address, @Nullable String text) {
         statement.changeCatalog(new CatalogChange.SetComment(address, text));

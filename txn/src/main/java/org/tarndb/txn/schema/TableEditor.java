@@ -243,7 +243,9 @@ final class TableEditor {
         } else {
             rows.rewrite(
                     step.after(),
-                    using == null ? step.converter(null, null) : step.converter(using.value(), using.type()));
+                    using == null ? step.converter(null, null) : step.converter(using.value(), using.type()),
+                    check -> check.condition().uses().stream()
+                            .anyMatch(used -> used.kind() == ObjectKind.COLUMN && step.rewrites((int) used.part())));
         }
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.tarndb.storage.catalog.CheckDef;
@@ -72,28 +73,34 @@ final class TableRewriter {
     /**
      * Rewrites all rows into the write set, under new keys if the primary key changes.
      *
+     * @param affected selects the checks whose results the conversion can change
      * @throws TarnException UNIQUE_VIOLATION, or SQLSTATE class 22 if a conversion or index expression fails
      */
-    void rewrite(TableDef after, UnaryOperator<byte[]> converter) {
+    void rewrite(TableDef after, UnaryOperator<byte[]> converter, Predicate<CheckDef> affected) {
         if (transaction.rewrittenTable() != null) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot rewrite two tables at the same time");
         }
         transaction.setRewrittenTable(table);
         try {
-            replaceRows(after, converter);
+            replaceRows(after, converter, affected);
         } finally {
             transaction.setRewrittenTable(null);
         }
     }
 
-    private void replaceRows(TableDef after, UnaryOperator<byte[]> converter) {
+    private void replaceRows(TableDef after, UnaryOperator<byte[]> converter, Predicate<CheckDef> affected) {
         RowCursor rows = cursor();
         LargeValues values = view().largeValues();
         statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
         RowCheck check = RowCheck.NONE;
         if (!after.checks().isEmpty()) {
             transaction.evaluator().checkOf(after); // A NOT VALID constraint must still compile.
-            check = transaction.evaluator().checkOf(after.retainChecks(CheckDef::validated));
+            TableDef checked = after.retainChecks(affected.and(CheckDef::validated));
+            RowCheck conditions = transaction.evaluator().checkOf(checked);
+            SchemaEditor schema = new SchemaEditor(statement);
+            check = checked.checks().isEmpty()
+                    ? check
+                    : (key, row) -> schema.runAsOwner(after, () -> conditions.check(key, row));
         }
         for (int i = 1; rows.next(); i++) {
             byte[] row = convert(converter, rows.key(), values.attach(table, rows.row(), ordinal -> true));

@@ -3,7 +3,9 @@ package org.tarndb.txn.statement;
 import java.lang.ref.SoftReference;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -13,7 +15,7 @@ import org.tarndb.txn.commit.Changes;
 /** A transaction's SET CONSTRAINTS state (ISO/IEC 9075-2, subclause 19.4). Immutable. */
 public final class ConstraintModes {
     /** Every constraint has its declared initial mode. */
-    public static final ConstraintModes INITIAL = new ConstraintModes(null, Map.of(), Map.of(), false);
+    public static final ConstraintModes INITIAL = new ConstraintModes(null, Map.of(), Map.of(), false, Set.of());
 
     private static final long ALL_KEYS = -1;
 
@@ -30,11 +32,18 @@ public final class ConstraintModes {
 
     private final boolean listsChecks;
 
+    /** A foreign key whose deferred check is due to a change to one of its tables. */
+    private record Pending(long keyId, long tableId) {}
+
+    private final Set<Pending> pending;
+
     private ConstraintModes(
             @Nullable Boolean all,
             Map<Long, Boolean> byKey,
             Map<Long, SoftReference<Changes>> checked,
-            boolean listsChecks) {
+            boolean listsChecks,
+            Set<Pending> pending) {
+        this.pending = pending;
         this.listsChecks = listsChecks;
         this.all = all;
         this.byKey = Map.copyOf(byKey);
@@ -44,25 +53,46 @@ public final class ConstraintModes {
     /** Returns the modes after SET CONSTRAINTS ALL, which checks the changes unless it defers. */
     public ConstraintModes withAll(boolean deferred, Changes changes) {
         return new ConstraintModes(
-                deferred, Map.of(), deferred ? checked : Map.of(ALL_KEYS, new SoftReference<>(changes)), listsChecks);
+                deferred,
+                Map.of(),
+                deferred ? checked : Map.of(ALL_KEYS, new SoftReference<>(changes)),
+                listsChecks,
+                deferred ? pending : Set.of());
     }
 
     /** Returns the modes after SET CONSTRAINTS for specific keys, which checks the changes unless it defers. */
     public ConstraintModes with(Collection<Deferral.Constraint> keys, boolean deferred, Changes changes) {
         Map<Long, Boolean> changed = new HashMap<>(byKey);
         Map<Long, SoftReference<Changes>> nowChecked = new HashMap<>(checked);
+        Set<Pending> stillPending = new HashSet<>(pending);
         for (Deferral.Constraint key : keys) {
             changed.put(key.id(), deferred);
             if (!deferred) {
                 nowChecked.put(key.id(), new SoftReference<>(changes));
+                stillPending.removeIf(check -> check.keyId == key.id());
             }
         }
-        return new ConstraintModes(all, changed, nowChecked, listsChecks);
+        return new ConstraintModes(all, changed, nowChecked, listsChecks, stillPending);
     }
 
     /** Returns the modes of a transaction that has written rows while foreign keys were disabled. */
     public ConstraintModes listingChecks() {
-        return new ConstraintModes(all, byKey, checked, true);
+        return new ConstraintModes(all, byKey, checked, true, pending);
+    }
+
+    /** Returns the modes after a change to a table has deferred a check of a foreign key. */
+    public ConstraintModes withPending(ForeignKeyDef key, long tableId) {
+        Pending check = new Pending(key.id(), tableId);
+        if (pending.contains(check)) {
+            return this;
+        }
+        Set<Pending> changed = new HashSet<>(pending);
+        changed.add(check);
+        return new ConstraintModes(all, byKey, checked, listsChecks, changed);
+    }
+
+    public boolean hasPending(long tableId) {
+        return pending.stream().anyMatch(check -> check.tableId == tableId);
     }
 
     public boolean listsAllChecks() {

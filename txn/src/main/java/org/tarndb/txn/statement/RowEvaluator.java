@@ -52,6 +52,14 @@ public interface RowEvaluator {
         action.run();
     }
 
+    /**
+     * Runs expressions that DDL evaluates on behalf of their owner. Unless that is the current user, they get the owner's
+     * privileges and can leave nothing in the session.
+     */
+    default void runAsOwner(long ownerId, Runnable action) {
+        action.run();
+    }
+
     default TriggerEvaluator triggers() {
         throw TarnException.internal("no trigger evaluator");
     }

@@ -57,6 +57,7 @@ public final class RunningStatement {
     private final StatementValues values = new StatementValues(this);
     private KeyMoves.@Nullable Reader keyMoves;
     private @Nullable DdlRecorder recorder;
+    private boolean allowsOuterUse;
     /** The definitions that {@link #lockForWriting} has accepted. */
     private TableDef[] lockedTables = NO_TABLES;
     /** A locked table, and a catalog in which its definition is still the plan's. This saves lookups for each row. */
@@ -146,8 +147,8 @@ public final class RunningStatement {
         for (TableDef locked : lockedTables) {
             if (locked == planned) {
                 TableDef current = catalog().table(planned.id());
-                // Invariant I9. Only a cursor can outlast its own transaction's DDL.
-                if (current == null || !current.hasSameDefinition(planned)) {
+                // Invariant I9. Only a cursor can outlast its own transaction's DDL, unless that changes triggers.
+                if (current == null || !current.hasSameRowRules(planned)) {
                     throwIfCancelled();
                     throw new TarnException(
                             ErrorCode.OBJECT_IN_USE,
@@ -448,10 +449,21 @@ public final class RunningStatement {
     /** Throws OBJECT_IN_USE if an enclosing statement is using a table or has checks pending for it (rule N6). */
     public void requireUnusedByOuter(long tableId) {
         StatementFrame frame = transaction.frame();
-        if (transaction.tablesOfCallers.test(tableId) || (frame != null && frame.isUsedByOuter(tableId))) {
+        if (!allowsOuterUse
+                && (transaction.tablesOfCallers.test(tableId) || (frame != null && frame.isUsedByOuter(tableId)))) {
             throw new TarnException(
                     ErrorCode.OBJECT_IN_USE,
                     "cannot alter a table that is being used by active queries in this session");
+        }
+    }
+
+    /** Takes locks for a change that an enclosing statement can ignore, which is exempt from rule N6. */
+    public void despiteOuterUse(Runnable locking) {
+        allowsOuterUse = true;
+        try {
+            locking.run();
+        } finally {
+            allowsOuterUse = false;
         }
     }
 

@@ -499,7 +499,16 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Returns a row with a stamp that identifies the transaction and the running statement. */
     public byte[] stamp(TableDef table, byte[] row) {
-        return table.layout().stamp(row, id().epoch(), id().number(), frame == null ? statementCount : frame.number);
+        return stamp(table, row, statementNumber());
+    }
+
+    /** Returns a row with the stamp of one of the transaction's statements. */
+    public byte[] stamp(TableDef table, byte[] row, long statementNumber) {
+        return table.layout().stamp(row, id().epoch(), id().number(), statementNumber);
+    }
+
+    public long statementNumber() {
+        return frame == null ? statementCount : frame.number;
     }
 
     @Override

@@ -12,7 +12,6 @@ public interface TriggerEvaluator {
     /**
      * One call of a trigger function. Rows are arrays of values in internal form, which must not be modified.
      *
-     * @param userId the user who runs the function, or null for the current user
      * @param inAction whether a referential action is running, which PostgreSQL counts as a trigger
      */
     @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
@@ -24,13 +23,16 @@ public interface TriggerEvaluator {
             @Nullable Object @Nullable [] newRow,
             Iterable<List<@Nullable Object>> oldRows,
             Iterable<List<@Nullable Object>> newRows,
-            @Nullable Long userId,
+
             boolean inAction) {}
 
     long currentUserId();
 
-    /** Runs an action as a user. */
+    /** Runs an action as a user. Throws UNDEFINED_OBJECT if the user has been dropped. */
     void runAs(long userId, Runnable action);
+
+    /** See {@link RowEvaluator#runAsOwner}. */
+    void runAsOwner(long ownerId, Runnable action);
 
     /** Throws INSUFFICIENT_PRIVILEGE if the running code must leave nothing in the session, not even an event. */
     void requireCanDefer();

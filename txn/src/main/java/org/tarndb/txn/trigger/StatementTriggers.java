@@ -48,12 +48,8 @@ public final class StatementTriggers {
     private final Map<List<?>, Batch> batches = new HashMap<>();
 
     /** The foreign key work of the row that is being written. */
-    private final List<SpillQueue.Item<Step>> keySteps = new ArrayList<>();
+    private final List<Runnable> keySteps = new ArrayList<>();
 
-    /** The operations that have ended while another was open, as a statement in WITH does. */
-    private final List<Operation> ended = new ArrayList<>();
-
-    private int openOperations;
     private SpillQueue<Step> steps;
     private long heapBytes;
 
@@ -73,21 +69,26 @@ public final class StatementTriggers {
         Operation operation = operations.computeIfAbsent(
                 List.of(relation.id(), event, assigned, isAction),
                 key -> new Operation(relation, event, Set.copyOf(assigned), isAction));
-        openOperations++;
+
         operation.begin();
         return operation;
     }
 
     /** Queues a foreign key check or action for a row that is about to be written. */
     public void addKeyStep(TableDef table, Step step, byte[] @Nullable ... fields) {
-        keySteps.add(new SpillQueue.Item<>(step, fields));
+        atKeyPosition(table, () -> add(steps, step, fields));
+    }
+
+    /** Runs an action that queues an event for a row that is about to be written, in its turn among the triggers. */
+    public void atKeyPosition(TableDef table, Runnable queue) {
+        keySteps.add(queue);
         if (table.triggers().isEmpty()) {
             queueKeySteps();
         }
     }
 
     private void queueKeySteps() {
-        keySteps.forEach(item -> add(steps, item.tag(), item.fields()));
+        keySteps.forEach(Runnable::run);
         keySteps.clear();
     }
 
@@ -264,7 +265,7 @@ public final class StatementTriggers {
                 TriggerDef trigger, @Nullable Object @Nullable [] oldRow, @Nullable Object @Nullable [] newRow) {
             return evaluator.call(
                     statement.catalog(),
-                    new Call(relation, trigger, event, oldRow, newRow, List.of(), List.of(), userId, userId != null));
+                    new Call(relation, trigger, event, oldRow, newRow, List.of(), List.of(), userId != null));
         }
 
         /** Queues the AFTER ROW triggers. Must directly follow each write to a table. */
@@ -291,17 +292,8 @@ public final class StatementTriggers {
             queueKeySteps();
         }
 
-        /** Ends the change. Its AFTER STATEMENT triggers follow the row triggers of all open operations. */
+        /** Ends the change, and queues its AFTER STATEMENT triggers in place of any that the batch has queued. */
         public void end() {
-            ended.add(this);
-            if (--openOperations == 0) {
-                ended.forEach(Operation::afterStatement);
-                ended.clear();
-            }
-        }
-
-        /** Queues the AFTER STATEMENT triggers, in place of any that the batch has already queued. */
-        private void afterStatement() {
             batch.ends++;
             for (TriggerDef trigger : afterStatement) {
                 if (test(trigger, column -> null)) {
@@ -315,18 +307,20 @@ public final class StatementTriggers {
             return stepsOfBatch.computeIfAbsent(trigger, unused -> item -> {
                 if (trigger.forEachRow() || Arrays.equals(item.get(2), KeyCodec.ROW_ID.encode(own.ends))) {
                     own.closed |= trigger.hasTransitionTables();
-                    evaluator.call(
-                            statement.catalog(),
-                            new Call(
-                                    relation,
-                                    trigger,
-                                    event,
-                                    valuesOf(item.getOrNull(0)),
-                                    valuesOf(item.getOrNull(1)),
-                                    transitionTable(own, 0),
-                                    transitionTable(own, 1),
-                                    userId,
-                                    false));
+                    Call call = new Call(
+                            relation,
+                            trigger,
+                            event,
+                            valuesOf(item.getOrNull(0)),
+                            valuesOf(item.getOrNull(1)),
+                            transitionTable(own, 0),
+                            transitionTable(own, 1),
+                            false);
+                    if (userId == null) {
+                        evaluator.call(statement.catalog(), call);
+                    } else {
+                        evaluator.runAs(userId, () -> evaluator.call(statement.catalog(), call));
+                    }
                 }
             });
         }

@@ -264,7 +264,7 @@ final class AlterTableExecutor {
         }
         if (alter.deferrability() != null) {
             if (!ddl.schema().explains()) {
-                ddl.scope().rows().checkIfDeferred(key); // The commit may no longer check it.
+                ddl.scope().rows().beforeAlterConstraint(table, key);
             }
             ddl.schema().constraints().setDeferral(table, key, ConstraintSpecs.deferral(alter.deferrability()));
         }
@@ -428,7 +428,7 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.SetExpression set) {
             require(column.isGenerated(), action, ErrorCode.OBJECT_NOT_IN_STATE, "is not a generated column");
             ColumnDef changed = columns.withExpression(column, set.value(), table);
-            convert(column, defaultOf(changed));
+            ddl.schema().runAsOwner(table, () -> convert(column, defaultOf(changed))); // It checks the domain.
             change(changed);
         }
     }
@@ -550,7 +550,12 @@ final class AlterTableExecutor {
             using = column.generation() == Generation.VIRTUAL ? source : using;
         }
         StoredExpressions.validateIndexes(current, ordinal, column.type());
-        convert(column, using);
+        if (column.generation() == Generation.VIRTUAL) {
+            Expression generated = using;
+            ddl.schema().runAsOwner(table, () -> convert(column, generated));
+        } else {
+            convert(column, using);
+        }
         change(ddl.current(table).columns().get(ordinal).withDomain(column.domain()));
     }
 

@@ -152,7 +152,11 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
                                 domain.withCheck(require(ddl, domain, name)
                                         .withName(requireFree(
                                                 domain, node.constraints().get(1))));
-                            case VALIDATE_CONSTRAINT -> validate(ddl, domain, require(ddl, domain, name));
+                            case VALIDATE_CONSTRAINT -> {
+                                CheckDef check = require(ddl, domain, name);
+                                ddl.schema().runAsOwner(domain, () -> validate(ddl, domain, check));
+                                yield domain.withCheck(check.withValidated(true));
+                            }
                         });
     }
 

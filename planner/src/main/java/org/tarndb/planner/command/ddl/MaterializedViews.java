@@ -3,12 +3,9 @@ package org.tarndb.planner.command.ddl;
 import static java.util.Objects.requireNonNull;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.query.Query;
@@ -21,8 +18,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
-import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -31,14 +27,15 @@ import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.RowReplacement;
 import org.tarndb.txn.RowWriter;
-import org.tarndb.txn.Upsert;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.job.RefreshJob;
 
 /**
  * One execution of CREATE or REFRESH MATERIALIZED VIEW. A refresh truncates the view's table and inserts the rows of its
- * query in the session's transaction, so readers see the old rows until that commits.
+ * query in the session's transaction, so readers see the old rows until that commits. With CONCURRENTLY, it
+ * writes only the rows that differ.
  */
 public final class MaterializedViews {
     /** The settings under which the query runs, so that the owner's functions cannot find the caller's objects. */
@@ -141,12 +138,18 @@ public final class MaterializedViews {
         if (!node.withData()) {
             throw errorAt(node, ErrorCode.SYNTAX_ERROR, "CONCURRENTLY and WITH NO DATA cannot be used together");
         }
-        if (view.indexes().stream()
-                .noneMatch(index ->
-                        index.unique() && index.isActive() && !index.shape().isComputed())) {
+        if (keyOf(view) == null) {
             throw errorAt(node, ErrorCode.OBJECT_NOT_IN_STATE, "cannot refresh " + view.describe() + " concurrently")
                     .withHint("Create a unique index on some of its columns, without a WHERE clause.");
         }
+    }
+
+    private static @Nullable IndexDef keyOf(TableDef view) {
+        return view.indexes().stream()
+                .filter(index ->
+                        index.unique() && index.isActive() && !index.shape().isComputed())
+                .findFirst()
+                .orElse(null);
     }
 
     /** Runs the query of a view as the view's owner, and replaces the rows. */
@@ -162,39 +165,20 @@ public final class MaterializedViews {
                     .plan(query, ddl.scope(), context)
                     .open(ddl.scope().view(), context)) {
                 // A query that calls stored functions has finished by now, so they have seen the old rows.
-                ddl.schema().clearMaterializedView(view, true);
                 if (running == null) {
+                    ddl.schema().clearMaterializedView(view, true);
                     writer.beginBulkInsert(view);
                     for (; rows.next(); count++) {
                         writer.insert(view, assembler.encode(rows.toArray(), context));
                     }
                 } else {
-                    insertDistinct(rows, assembler, writer, running, context);
+                    RowReplacement replacement = writer.replaceAll(view, requireNonNull(keyOf(view)));
+                    for (running.start(); rows.next(); running.afterRow()) {
+                        replacement.add(assembler.encode(rows.toArray(), context));
+                    }
+                    replacement.finish(running.cancellation());
                 }
             }
         });
-    }
-
-    /** Inserts rows, and distinguishes a repeated row from a repeated key as PostgreSQL does. */
-    private static void insertDistinct(
-            Rows rows, RowAssembler assembler, RowWriter writer, RefreshJob job, StatementContext context) {
-        TableDef view = assembler.table();
-        Upsert upsert = writer.upsert(view, null, null);
-        for (job.start(); rows.next(); job.afterRow()) {
-            @Nullable Object[] values = rows.toArray();
-            byte[] row = assembler.encode(values, context);
-            Upsert.Conflict conflict = upsert.insert(row);
-            if (conflict == null) {
-                continue;
-            }
-            if (Arrays.stream(values).allMatch(Objects::nonNull)
-                    && IntStream.range(0, values.length)
-                            .allMatch(i -> Literal.isSameValue(values[i], writer.read(view, conflict.row(), i)))) {
-                throw new TarnException(
-                        ErrorCode.MORE_THAN_ONE_ROW, "new data for " + view.describe() + " contains duplicate rows");
-            }
-            writer.insert(view, row);
-            writer.checkUniqueKeys();
-        }
     }
 }

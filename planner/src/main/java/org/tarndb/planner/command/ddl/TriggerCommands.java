@@ -68,7 +68,7 @@ public final class TriggerCommands {
         SchemaObject found = ddl.names().find(name) instanceof ViewDef view
                 ? view
                 : ddl.names().requireTable(name);
-        ddl.schema().lock(found, found instanceof ViewDef ? LockMode.ACCESS_EXCLUSIVE : tableMode);
+        ddl.schema().lockTriggers(found, found instanceof ViewDef ? LockMode.ACCESS_EXCLUSIVE : tableMode);
         return ddl.current(found);
     }
 
@@ -266,6 +266,9 @@ public final class TriggerCommands {
 
     static TriggerDef require(SchemaObject relation, Identifier name) {
         TriggerDef trigger = find(relation, name.text());
+        if (trigger == null && name.text().matches("(RI|PK|Unique)_ConstraintTrigger_.*")) {
+            throw StatementErrors.unsupported("changing a single internal trigger", name);
+        }
         if (trigger == null) {
             throw errorAt(name, ErrorCode.UNDEFINED_OBJECT, describe(relation, name) + " does not exist");
         }

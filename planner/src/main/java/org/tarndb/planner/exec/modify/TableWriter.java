@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
@@ -54,6 +55,7 @@ public final class TableWriter {
     /** The triggers of each kind of change that the statement can make, or null if the table has none. */
     private final @Nullable Map<Action.Kind, StatementTriggers.Operation> triggers;
 
+    private @Nullable Consumer<@Nullable Object[]> returning;
     private long count;
 
     public TableWriter(TableModify plan, StatementScope scope, PooledContext context) {
@@ -70,6 +72,7 @@ public final class TableWriter {
                 ? null
                 : rows.upsert(table, onConflict.arbiters(), onConflict.updateMode());
         this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), context.memory());
+        this.returning = returned == null ? null : returned::add;
         this.current = new CurrentRow(table, rows);
         this.triggers = table.triggers().isEmpty() ? null : beginTriggers(plan, view != null ? view : table, rows);
         if (plan.isBulkInsert() && view == null) {
@@ -137,19 +140,44 @@ public final class TableWriter {
         }
     }
 
+    /** Returns the number of steps in which {@link #process(Object[], int)} handles a source row. */
+    int stepsPerRow() {
+        return plan.operation() == Operation.INSERT ? plan.actions().size() : 1;
+    }
+
+    /** Behaves like {@link #process(Object[])}, but inserts only one row of a VALUES list. */
+    void process(@Nullable Object[] source, int step) {
+        Reservation outer = context.swapValueMemory(valueMemory);
+        try {
+            performActions(
+                    source, stepsPerRow() == 1 ? plan.actions() : plan.actions().subList(step, step + 1));
+        } finally {
+            endRow(outer);
+        }
+    }
+
+    /** Passes the rows of any RETURNING clause to a consumer instead of the result. */
+    void returnTo(Consumer<@Nullable Object[]> consumer) {
+        returning = returned == null ? null : consumer;
+    }
+
     private void endRow(@Nullable Reservation outer) {
         valueMemory.release();
         context.swapValueMemory(outer);
     }
 
     private void performActions(@Nullable Object[] source) {
+        performActions(source, plan.actions());
+    }
+
+    private void performActions(@Nullable Object[] source, List<Action> actions) {
         current.source = source;
         current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
         if (view != null && current.oldRow != null) {
             current.viewRow =
                     Arrays.copyOfRange(source, source.length - table.columns().size(), source.length);
         }
-        for (Action action : plan.actions()) {
+        for (Action action : actions) {
             context.cancellation().throwIfCancelled();
             if (action.condition().test(current, context)) {
                 perform(action);
@@ -337,13 +365,13 @@ public final class TableWriter {
             }
         }
         count++;
-        if (returned != null) {
+        if (returning != null) {
             @Nullable Object[] row = new @Nullable Object[plan.returning().size()];
             for (int i = 0; i < row.length; i++) {
                 row[i] = plan.returning().get(i).evaluate(current, context);
             }
             valueMemory.release();
-            returned.add(row);
+            returning.accept(row);
         }
     }
 

@@ -84,7 +84,7 @@ public record CteScan(SubPlan query) implements Plan {
         }
 
         /** Opens the query unless that has been done. */
-        RowSpool start() {
+        private RowSpool start() {
             if (failure != null) {
                 throw failure;
             }
@@ -93,6 +93,13 @@ public record CteScan(SubPlan query) implements Plan {
                 rows = new RowSpool(query.outputTypes(), context.memory(), READERS);
             }
             return rows;
+        }
+
+        /** Runs the query to its end. */
+        void finish() {
+            for (RowSpool stored = start(); source != null; ) {
+                read(stored.size());
+            }
         }
 
         @Nullable

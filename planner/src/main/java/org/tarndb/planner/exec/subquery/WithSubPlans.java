@@ -33,7 +33,7 @@ public record WithSubPlans(Plan input, List<SubPlan> subPlans) implements Plan.U
         });
     }
 
-    /** After the last row, runs the unread data-modifying statements, last to first as PostgreSQL does. */
+    /** After the last row, completes the data-modifying statements, last to first as PostgreSQL does. */
     private @Nullable Batch next(Operator rows, ExecutionContext context) {
         Batch batch = rows.next();
         if (batch == null) {
@@ -41,7 +41,7 @@ public record WithSubPlans(Plan input, List<SubPlan> subPlans) implements Plan.U
         }
         for (int i = subPlans.size() - 1; batch == null && i >= 0; i--) {
             if (subPlans.get(i).isRequired()) {
-                CteScan.spool(subPlans.get(i), context).start();
+                CteScan.spool(subPlans.get(i), context).finish();
             }
         }
         return batch;
