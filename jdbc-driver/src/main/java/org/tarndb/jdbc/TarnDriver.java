@@ -15,8 +15,6 @@ import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 
 /**
  * The JDBC driver for {@code jdbc:tarn:} URLs. {@link DriverManager} discovers it automatically. URLs and properties
@@ -63,33 +61,15 @@ public final class TarnDriver implements Driver {
     /** Parses {@code jdbc:tarn:address;name=value;...} and adds the separately supplied properties. */
     static ConnectionSettings parseUrl(String url, @Nullable Properties properties) {
         if (!url.startsWith(URL_PREFIX)) {
-            throw invalidUrl("URL does not start with \"" + URL_PREFIX + "\"");
+            throw ConnectionSettings.invalidUrl("URL does not start with \"" + URL_PREFIX + "\"");
         }
-        String[] parts = url.substring(URL_PREFIX.length()).split(";", -1);
-        // The messages do not quote the URL, which may contain a password.
-        if (parts[0].contains("?")) {
-            throw invalidUrl("URL must not contain a query string");
-        }
-        ConnectionSettings settings = ConnectionSettings.of(parts[0]);
-        for (int i = 1; i < parts.length; i++) {
-            String[] pair = parts[i].split("=", 2);
-            if (pair.length == 2) {
-                settings = settings.with(pair[0].strip(), pair[1].strip());
-            } else if (!parts[i].isBlank()) {
-                throw invalidUrl("missing \"=\" in property " + i + " of the URL");
-            }
-        }
+        ConnectionSettings settings = ConnectionSettings.parse(url.substring(URL_PREFIX.length()));
         if (properties != null) {
             for (String name : properties.stringPropertyNames()) {
-                settings = settings.with(name, properties.getProperty(name));
+                settings = settings.withIfKnown(name, properties.getProperty(name));
             }
         }
         return settings;
-    }
-
-    private static TarnException invalidUrl(String message) {
-        return new TarnException(ErrorCode.INVALID_URL, message)
-                .withHint("Use jdbc:tarn:/path or jdbc:tarn:mem:name, optionally followed by ;property=value.");
     }
 
     @Override

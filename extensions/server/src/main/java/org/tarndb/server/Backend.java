@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.RemoteSession;
-import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
@@ -23,7 +22,8 @@ final class Backend {
     /** A client may pause longer while it receives, because it may be showing the rows in a pager. */
     private static final int WRITE_TIMEOUT_FACTOR = 10;
 
-    private final Listener listener;
+    private final BackendGroup group;
+    private final Gateway gateway;
     private final Transport transport;
     private final long connectedNanos;
     private final AtomicReference<@Nullable TarnException> termination = new AtomicReference<>();
@@ -38,10 +38,11 @@ final class Backend {
     private long lastProgress = -1;
     private long lastProgressNanos;
 
-    Backend(Listener listener, Transport transport) {
-        this.listener = listener;
+    Backend(BackendGroup group, Gateway gateway, Transport transport) {
+        this.group = group;
+        this.gateway = gateway;
         this.transport = transport;
-        this.connectedNanos = listener.nanoTime();
+        this.connectedNanos = group.nanoTime();
     }
 
     void run() {
@@ -55,7 +56,7 @@ final class Backend {
                 }
                 transport.finish();
             } finally {
-                listener.remove(this);
+                group.remove(this);
             }
         } catch (TarnException e) {
             Listener.LOG.log(Level.DEBUG, "could not close a session", e);
@@ -71,9 +72,9 @@ final class Backend {
     /** Serves the client, and returns the error that ended the connection, if any. */
     private @Nullable TarnException serve() {
         try {
-            Handshake.Login login = new Handshake(listener, transport).run();
-            if (login != null) {
-                serve(login);
+            Handshake.Startup startup = new Handshake(group, gateway.tls(), transport).run();
+            if (startup != null) {
+                serve(startup);
             }
             return null;
         } catch (IOException e) {
@@ -89,26 +90,20 @@ final class Backend {
         }
     }
 
-    private void serve(Handshake.Login login) throws IOException {
-        RemoteSession opened = listener.host()
-                .openRemoteSession(login.user(), transport.client(), transport.server(), this::terminate);
+    private void serve(Handshake.Startup startup) throws IOException {
+        RemoteSession opened = gateway.logIn(startup, transport, this::terminate);
         session = opened;
-        // A client can prolong the exchange until its password has changed or its name belongs to another user.
-        ScramVerifier current = listener.passwordVerifier(login.user());
-        if (current == null
-                || !MessageDigest.isEqual(current.storedKey(), login.verifier().storedKey())) {
-            throw Scram.failure(login.user());
-        }
-        listener.admit(this, "on".equals(opened.session().setting("is_superuser")));
-        login.settings().forEach(opened::setDefault);
-        byte[] key = Scram.randomBytes(login.cancelKeyLength());
+        transport.out().begin('R').int32(0).end(); // AuthenticationOk
+        group.admit(this, "on".equals(opened.session().setting("is_superuser")));
+        startup.settings().forEach(opened::setDefault);
+        byte[] key = Scram.randomBytes(startup.cancelKeyLength());
         cancelKey = key;
         transport.out().begin('K').int32(opened.processId()).bytes(key).end();
         QueryProcessor processor = new QueryProcessor(
                 opened,
                 transport,
-                new Notices(opened, transport, listener::nanoTime),
-                task -> listener.startThread("notifications", task));
+                new Notices(opened, transport, group::nanoTime),
+                task -> group.startThread("notifications", task));
         queries = processor;
         processor.run();
     }
@@ -123,7 +118,7 @@ final class Backend {
     /** Makes the connection's thread stop its work, report the reason and close. Non-blocking. */
     void terminate(TarnException reason) {
         if (termination.get() == null) {
-            terminatedNanos = listener.nanoTime();
+            terminatedNanos = group.nanoTime();
         }
         if (termination.compareAndSet(null, reason)) {
             transport.shutdownInput();
@@ -135,9 +130,8 @@ final class Backend {
     }
 
     /** Enforces the time limits, and notices a client that has disconnected while its statement runs. */
-    void check(long nowNanos) {
+    void check(long nowNanos, long timeoutNanos) {
         QueryProcessor processor = queries;
-        long timeoutNanos = listener.options().timeoutNanos();
         if (processor == null && nowNanos - connectedNanos > timeoutNanos) {
             terminate(new TarnException(ErrorCode.QUERY_TIMEOUT, "canceling authentication due to timeout"));
         }
@@ -163,7 +157,7 @@ final class Backend {
             processor.checkIdle(stalledNanos, this::terminate);
         } else if (processor != null && !writing) {
             transport.readAhead(
-                    task -> listener.startThread("read-ahead", task),
+                    task -> group.startThread("read-ahead", task),
                     () -> terminate(new TarnException(ErrorCode.CONNECTION_CLOSED, "connection to client lost")));
         }
     }

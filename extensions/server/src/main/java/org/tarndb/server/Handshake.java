@@ -14,14 +14,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The start of a connection: encryption, the startup message and authentication. */
+/** The start of a connection: encryption and the startup message. */
 final class Handshake {
     private static final int CANCEL_REQUEST = 80_877_102;
     private static final int SSL_REQUEST = 80_877_103;
@@ -31,32 +30,41 @@ final class Handshake {
     private static final Pattern OPTION =
             Pattern.compile("\\G(?:-c\\s*+|--)([^=\\s]++)=((?:[^\\s\\\\]++|\\\\.)*+)\\s*+");
 
-    /** An authenticated client and the configuration parameters that it requested. */
-    record Login(String user, ScramVerifier verifier, Map<String, String> settings, int cancelKeyLength) {}
+    /** The user, database and configuration parameters that a client requested. */
+    record Startup(String user, String database, Map<String, String> settings, int cancelKeyLength) {
+        void requireDatabase() {
+            if (!database.isEmpty() && !database.equals(TableInfo.CATALOG)) {
+                throw new TarnException(ErrorCode.UNDEFINED_DATABASE, "database \"" + database + "\" does not exist")
+                        .withHint("The database is named \"" + TableInfo.CATALOG + "\".");
+            }
+        }
+    }
 
-    private final Listener listener;
+    private final BackendGroup group;
+    private final @Nullable Tls offered;
     private final Transport transport;
     private final MessageReader in;
     private final MessageWriter out;
 
-    Handshake(Listener listener, Transport transport) {
-        this.listener = listener;
+    Handshake(BackendGroup group, @Nullable Tls offered, Transport transport) {
+        this.group = group;
+        this.offered = offered;
         this.transport = transport;
         this.in = transport.in();
         this.out = transport.out();
     }
 
-    /** Returns the login, or null if the client only sent a cancel request. */
+    /** Returns the request, or null if the client only sent a cancel request. */
     @Nullable
-    Login run() throws IOException {
+    Startup run() throws IOException {
         Set<Integer> requests = new HashSet<>();
         int code = in.nextStartup();
         while ((code == SSL_REQUEST || code == GSS_REQUEST) && requests.add(code)) {
-            negotiateEncryption(code == SSL_REQUEST ? listener.tls() : null);
+            negotiateEncryption(code == SSL_REQUEST ? offered : null);
             code = in.nextStartup();
         }
         if (code == CANCEL_REQUEST) {
-            listener.cancel(in.int32(), in.bytes(in.remaining()));
+            group.cancel(in.int32(), in.bytes(in.remaining()));
             return null;
         }
         if (code >>> 16 != 3) {
@@ -65,7 +73,7 @@ final class Handshake {
                     "unsupported frontend protocol " + (code >>> 16) + "." + (code & 0xFFFF)
                             + ": server supports 3.0 to 3.2");
         }
-        return logIn(readParameters(code), code >= VERSION_3_2 ? 32 : 4);
+        return toStartup(readParameters(code), code >= VERSION_3_2 ? 32 : 4);
     }
 
     private void negotiateEncryption(@Nullable Tls tls) throws IOException {
@@ -100,29 +108,18 @@ final class Handshake {
         return parameters;
     }
 
-    private Login logIn(Map<String, String> parameters, int cancelKeyLength) throws IOException {
+    private static Startup toStartup(Map<String, String> parameters, int cancelKeyLength) {
         String user = take(parameters, "user");
         if (user.isEmpty()) {
             throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "no user name specified in startup packet");
         }
-        Tls tls = transport.isEncrypted() ? listener.tls() : null;
-        if (tls == null && listener.options().requireTls()) {
-            throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "this server requires TLS")
-                    .withHint("Connect with sslmode=verify-full.");
-        }
-        ScramVerifier verifier = listener.passwordVerifier(user);
-        new Scram(in, out, tls == null ? null : tls.certificateHash()).authenticate(user, verifier);
         String database = take(parameters, "database");
-        if (!database.isEmpty() && !database.equals(TableInfo.CATALOG)) {
-            throw new TarnException(ErrorCode.UNDEFINED_DATABASE, "database \"" + database + "\" does not exist")
-                    .withHint("The database is named \"" + TableInfo.CATALOG + "\".");
-        }
         if (!take(parameters, "replication").matches("(?i)|false|off|no|0")) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "replication connections are not supported");
         }
         Map<String, String> settings = parseOptions(take(parameters, "options").strip());
         settings.putAll(parameters);
-        return new Login(user, Objects.requireNonNull(verifier), settings, cancelKeyLength);
+        return new Startup(user, database, settings, cancelKeyLength);
     }
 
     private static String take(Map<String, String> parameters, String name) {

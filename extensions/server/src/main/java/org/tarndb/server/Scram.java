@@ -25,7 +25,6 @@ import org.tarndb.storage.error.TarnException;
 final class Scram {
     private static final String MECHANISM = "SCRAM-SHA-256";
     private static final String MECHANISM_PLUS = MECHANISM + "-PLUS";
-    private static final int OK = 0;
     private static final int SASL = 10;
     private static final int SASL_CONTINUE = 11;
     private static final int SASL_FINAL = 12;
@@ -87,7 +86,6 @@ final class Scram {
                 .int32(SASL_FINAL)
                 .text("v=" + base64(ScramFunctions.serverSignature(SCRAM_SHA_256, verifier.serverKey(), transcript)))
                 .end();
-        out.begin('R').int32(OK).end();
     }
 
     /** Offers the mechanisms and returns the client's first message. */

@@ -289,7 +289,21 @@ public final class JavaValues {
         if (value instanceof Enum<?> constant) {
             return new SqlValue(SqlType.VARCHAR, constant.name());
         }
+        for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
+            if (type.getName().equals("org.postgresql.util.PGobject")) {
+                return ofPgObject(type, value);
+            }
+        }
         return ofArray(value);
+    }
+
+    /** Uses reflection, because the driver does not depend on pgjdbc. The statement determines the type. */
+    private static SqlValue ofPgObject(Class<?> type, Object value) throws SQLException {
+        try {
+            return infer(type.getMethod("getValue").invoke(value));
+        } catch (ReflectiveOperationException e) {
+            throw unknownClass(value);
+        }
     }
 
     private static SqlValue ofArray(Object value) throws SQLException {

@@ -34,6 +34,53 @@ public final class ConnectionSettings {
     }
 
     /**
+     * Parses {@code address;name=value;...}, the part of a JDBC URL after {@code jdbc:tarn:}.
+     *
+     * @throws TarnException if the syntax is invalid or a property is unknown
+     */
+    public static ConnectionSettings parse(String text) {
+        String[] parts = text.split(";", -1);
+        // The messages do not quote the URL, which may contain a password.
+        if (parts[0].contains("?")) {
+            throw invalidUrl("URL must not contain a query string");
+        }
+        ConnectionSettings settings = of(parts[0]);
+        for (int i = 1; i < parts.length; i++) {
+            String[] pair = parts[i].split("=", 2);
+            if (pair.length == 2) {
+                settings = settings.with(pair[0].strip(), pair[1].strip());
+            } else if (!parts[i].isBlank()) {
+                throw invalidUrl("missing \"=\" in property " + i + " of the URL");
+            }
+        }
+        return settings;
+    }
+
+    /** Returns the error for a malformed URL. */
+    public static TarnException invalidUrl(String message) {
+        return new TarnException(ErrorCode.INVALID_URL, message)
+                .withHint("Use jdbc:tarn:/path or jdbc:tarn:mem:name, optionally followed by ;property=value.");
+    }
+
+    /**
+     * Works like {@link #with}, but ignores a property that is meant for another driver. A name that closely resembles
+     * a known one is still rejected as a misspelling.
+     */
+    public ConnectionSettings withIfKnown(String name, String value) {
+        if (name.equals("currentSchema")) { // Ignoring this property of pgjdbc would change results.
+            return with(ConnectionProperty.SCHEMA.key(), value);
+        }
+        ConnectionProperty similar = ConnectionProperty.findSimilar(name);
+        // Short names such as "node" resemble too many words.
+        boolean misspelled = similar != null && similar.key().length() > 5;
+        return misspelled
+                        || ConnectionProperty.find(name) != null
+                        || ExternalAccess.isStoreProperty(name.toLowerCase(Locale.ROOT))
+                ? with(name, value)
+                : this;
+    }
+
+    /**
      * Returns a copy with a {@link ConnectionProperty} or a {@linkplain #storeProperties store property} set. The name
      * is case-insensitive.
      *

@@ -1,7 +1,9 @@
 package org.tarndb.planner.api;
 
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.metrics.Metrics;
 
 /** The entry point of the engine API: opens sessions, and the databases behind them. Thread-safe. */
@@ -21,10 +23,18 @@ public interface SessionFactory {
      * <p>A database closes with its last session. A named in-memory database, or one opened with {@code keep_open},
      * instead stays open until the SHUTDOWN statement.
      *
-     * @throws org.tarndb.storage.error.TarnException if a setting is invalid or conflicts with the open database, if
+     * @throws TarnException if a setting is invalid or conflicts with the open database, if
      *     another process has the database open, or if recovery fails
      */
     Session open(ConnectionSettings settings);
+
+    /**
+     * Opens a session as {@link #open} does, for a trusted client of the PostgreSQL protocol within this JVM.
+     *
+     * @param user the role to log in as; the session belongs to the administrator if no such role exists
+     * @param onTerminate a non-blocking callback that receives the reason when any thread ends the session
+     */
+    RemoteSession openRemote(ConnectionSettings settings, String user, Consumer<TarnException> onTerminate);
 
     /**
      * Returns the metrics of a shared database, or null if it is not open. Never blocks.

@@ -2,6 +2,8 @@ package org.tarndb.planner.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,11 +12,13 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.ServerSettings;
-import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
@@ -39,7 +43,7 @@ public final class DatabaseRegistry implements SessionFactory {
     }
 
     @Override
-    public Session open(ConnectionSettings settings) {
+    public DefaultSession open(ConnectionSettings settings) {
         ParsedSettings parsed = ParsedSettings.of(settings);
         DefaultSession session = connect(settings, parsed);
         try {
@@ -51,6 +55,21 @@ public final class DatabaseRegistry implements SessionFactory {
                 session.setSchema(schema);
             }
             return session;
+        } catch (RuntimeException | Error e) {
+            session.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public RemoteSession openRemote(ConnectionSettings settings, String user, Consumer<TarnException> onTerminate) {
+        DefaultSession session = open(settings);
+        try {
+            if (session.identity().exists(Identifier.truncate(user))) {
+                session.logIn(user);
+            }
+            InetSocketAddress local = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+            return DefaultRemoteSession.attach(session, local, local, onTerminate);
         } catch (RuntimeException | Error e) {
             session.close();
             throw e;

@@ -4,6 +4,8 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +59,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     /** Whether a cancel request has arrived since the session was last idle. It also cancels later steps. */
     private volatile boolean cancelRequested;
 
-    DefaultRemoteSession(DefaultSession session, InetSocketAddress client, InetSocketAddress server) {
+    private DefaultRemoteSession(DefaultSession session, InetSocketAddress client, InetSocketAddress server) {
         this.session = session;
         this.transaction = session.transaction();
         this.objects = session.objects();
@@ -69,6 +71,19 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         this.idleStart = connected;
         this.idleTimeoutNanos = session.settings().defineDuration("idle_session_timeout");
         this.idleInTransactionTimeoutNanos = session.settings().defineDuration("idle_in_transaction_session_timeout");
+    }
+
+    /** Makes a session a client connection, which other sessions can see and terminate. */
+    static DefaultRemoteSession attach(
+            DefaultSession session,
+            InetSocketAddress client,
+            InetSocketAddress server,
+            Consumer<TarnException> onTerminate) {
+        Cancellation end = session.newCancellation();
+        end.onCancel(() -> onTerminate.accept(Objects.requireNonNull(end.reason())));
+        DefaultRemoteSession remote = new DefaultRemoteSession(session, client, server);
+        session.engine().addConnection(remote);
+        return remote;
     }
 
     @Override

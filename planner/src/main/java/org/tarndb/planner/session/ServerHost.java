@@ -3,13 +3,11 @@ package org.tarndb.planner.session;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.access.ExternalAccess;
@@ -39,11 +37,7 @@ record ServerHost(SqlEngine engine, ExternalAccess access, Map<String, String> s
         try {
             sessionDefaults.forEach(session.settings()::setDefault);
             session.logIn(user);
-            Cancellation end = session.newCancellation();
-            end.onCancel(() -> onTerminate.accept(Objects.requireNonNull(end.reason())));
-            DefaultRemoteSession remote = new DefaultRemoteSession(session, client, server);
-            engine.addConnection(remote);
-            return remote;
+            return DefaultRemoteSession.attach(session, client, server, onTerminate);
         } catch (RuntimeException | Error e) {
             session.close();
             throw e;

@@ -50,6 +50,10 @@ final class SessionIdentity {
         authorizer().require(ObjectAddress.DATABASE, Privilege.CONNECT);
     }
 
+    boolean exists(String name) {
+        return catalog().access().user(name) != null;
+    }
+
     UserDef sessionUser() {
         return sessionUser;
     }
