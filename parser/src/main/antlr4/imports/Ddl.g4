@@ -304,7 +304,7 @@ createIndex
     ;
 
 indexKey
-    : expression ((identifier DOT)? operatorClass=(IDENTIFIER | QUOTED_IDENTIFIER))?
+    : expression ((schema=identifier DOT)? operatorClass=(IDENTIFIER | QUOTED_IDENTIFIER) optionList?)?
         (ASC | DESC)? (NULLS (FIRST | LAST))?
     ;
 

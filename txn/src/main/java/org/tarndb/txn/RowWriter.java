@@ -553,6 +553,15 @@ public final class RowWriter {
      */
     private void lockUniqueKeys(TableDef table, byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
         for (IndexEntries index : table.entries()) {
+            if (index.isInverted()) {
+                index.compile();
+                if (newRow != null
+                        && index.isComputed()
+                        && !(index.index().isActive() && index.haveSameInputs(oldRow, newRow))) {
+                    index.checkForWrite(rowKey, statement.values().attach(index, newRow));
+                }
+                continue;
+            }
             if (!index.index().unique()) {
                 index.compile();
                 // Escaping can double the length of a value in a key.

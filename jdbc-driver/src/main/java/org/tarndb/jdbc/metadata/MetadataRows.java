@@ -226,7 +226,11 @@ public final class MetadataRows {
                 if (uniqueOnly && !index.unique()) {
                     continue;
                 }
-                int type = index.primary() ? DatabaseMetaData.tableIndexClustered : DatabaseMetaData.tableIndexOther;
+                int type = index.primary()
+                        ? DatabaseMetaData.tableIndexClustered
+                        : index.method().equals("hash")
+                                ? DatabaseMetaData.tableIndexHashed
+                                : DatabaseMetaData.tableIndexOther;
                 for (int i = 0; i < index.key().size(); i++) {
                     TableInfo.KeyPart part = index.key().get(i);
                     rows.add(row(
@@ -239,7 +243,7 @@ public final class MetadataRows {
                             type,
                             i + 1,
                             part.text(),
-                            part.descending() ? "D" : "A",
+                            !index.method().equals("btree") ? null : part.descending() ? "D" : "A",
                             rowCount,
                             0L,
                             index.predicate()));

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.antlr.v4.runtime.tree.RuleNode;
 import org.jspecify.annotations.Nullable;
@@ -60,12 +60,6 @@ import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
 /** Builder for the statements that create, rename and drop schema objects. */
 final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
-    /** The accepted index methods. Both create a B-tree, which answers every query that a hash index does. */
-    private static final Set<String> INDEX_METHODS = Set.of("btree", "hash");
-    /** The operator classes that match Tarn's sort order. Tarn compares strings by code point. */
-    private static final Pattern OPERATOR_CLASSES =
-            Pattern.compile("((text|varchar|bpchar)(_pattern)?|int[248]|bool|uuid|date|timestamp(tz)?|numeric)_ops");
-
     private final AstBuilder builders;
     private final SourceText source;
 
@@ -374,41 +368,41 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitCreateIndex(TarnParser.CreateIndexContext context) {
         requireDefault(context.tablespace());
-        Identifier method = builders.names.optional(context.method);
-        if (method != null && !INDEX_METHODS.contains(method.text())) {
-            throw source.unsupported(context.method, "index method \"" + method + "\"");
-        }
         return new CreateIndex(
                 context.name == null ? null : name(context.name),
                 context.UNIQUE() != null,
                 context.ifNotExists() != null,
                 name(context.table),
+                builders.names.optional(context.method),
                 context.indexKey().stream().map(this::indexKey).toList(),
                 builders.names.list(context.identifierList()),
                 ConstraintBuilder.nullsDistinct(context.nullsDistinct()),
                 builders.expressions.optional(context.where),
                 context.ONLINE() != null || context.CONCURRENTLY() != null,
                 context.NOWAIT() != null,
-                storageOptions(context.optionList()),
+                builders.statements.options(context.optionList()),
                 source.position(context));
     }
 
-    private SortItem indexKey(TarnParser.IndexKeyContext context) {
-        if (context.operatorClass != null
-                && !OPERATOR_CLASSES
-                        .matcher(
-                                builders.names.identifier(context.operatorClass).text())
-                        .matches()) {
-            throw source.unsupported(context, "operator class \"" + context.operatorClass.getText() + "\"");
-        }
+    private CreateIndex.Key indexKey(TarnParser.IndexKeyContext context) {
         NullOrder nulls = context.NULLS() == null
                 ? NullOrder.UNSPECIFIED
                 : context.FIRST() != null ? NullOrder.FIRST : NullOrder.LAST;
-        return new SortItem(
+        SortItem item = new SortItem(
                 Collate.strip(builders.expressions.expression(context.expression())),
                 context.DESC() != null,
                 nulls,
                 source.position(context));
+        return new CreateIndex.Key(
+                item,
+                context.ASC() != null || context.DESC() != null,
+                context.operatorClass == null
+                        ? null
+                        : new QualifiedName(Stream.concat(
+                                        Stream.ofNullable(builders.names.optional(context.schema)),
+                                        Stream.of(builders.names.identifier(context.operatorClass)))
+                                .toList(), source.position(context.operatorClass)),
+                builders.statements.options(context.optionList()));
     }
 
     @Override

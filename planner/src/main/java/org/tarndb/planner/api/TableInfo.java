@@ -47,13 +47,14 @@ public record TableInfo(
             @Nullable String comment,
             @Nullable String domain) {}
 
-    /** An index. A partial index has the SQL text of its predicate. */
+    /** An index. A partial index has the SQL text of its predicate. The method is a name such as {@code btree}. */
     public record Index(
             String name,
             boolean primary,
             boolean unique,
             List<KeyPart> key,
-            @Nullable String predicate) {}
+            @Nullable String predicate,
+            String method) {}
 
     /**
      * One element of an index key.

@@ -59,7 +59,7 @@ public record PgRelation(
                         Objects.requireNonNull(index.columns().get(part).expression()));
                 columns.add(new ColumnDef(
                         call.matches() ? call.group(1) : "expr",
-                        table.indexCodec(index).part(part).type(),
+                        table.entries(index).type(part),
                         true,
                         null));
             } else {
@@ -139,12 +139,14 @@ public record PgRelation(
     public String indexDefinition(PgNames names, boolean pretty) {
         IndexShape shape = requireIndex().shape();
         return "CREATE " + (shape.unique() ? "UNIQUE " : "") + "INDEX " + quote(name.name()) + " ON "
-                + (pretty ? names.printRelation(table().name()) : PgNames.qualified(table().name())) + " USING btree "
+                + (pretty ? names.printRelation(table().name()) : PgNames.qualified(table().name())) + " USING "
+                + shape.method().sqlName() + " "
                 + IntStream.range(0, shape.columns().size())
                         .mapToObj(this::keyPart)
                         .collect(Collectors.joining(", ", "(", ")"))
                 + (shape.included().isEmpty() ? "" : " INCLUDE " + columnList(table(), shape.included()))
                 + (shape.nullsDistinct() ? "" : " NULLS NOT DISTINCT")
+                + (shape.parameters().isEmpty() ? "" : " WITH (" + parameters(shape.parameters()) + ")")
                 + (shape.predicate() == null ? "" : " WHERE " + PgExpressions.print(shape.predicate(), pretty));
     }
 
@@ -152,8 +154,24 @@ public record PgRelation(
         IndexColumn part = requireIndex().columns().get(position);
         String nulls = part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST";
         return indexColumn(position)
+                + operatorClass(part)
                 + (part.descending() ? " DESC" : "")
                 + (part.nullsFirst() == part.descending() ? "" : nulls);
+    }
+
+    /** Returns the operator class of a key part after a space, or an empty string for the default. */
+    public static String operatorClass(IndexColumn part) {
+        return (part.operatorClass() == null ? "" : " " + quote(part.operatorClass()))
+                + (part.classParameters().isEmpty() ? "" : " (" + parameters(part.classParameters()) + ")");
+    }
+
+    /** Formats a list of {@code name=value} as SQL. The values have been validated, so they contain no quotes. */
+    public static String parameters(List<String> parameters) {
+        return parameters.stream()
+                .map(parameter -> parameter.endsWith("=off") || parameter.endsWith("=auto")
+                        ? parameter
+                        : parameter.replace("=", "='") + "'")
+                .collect(Collectors.joining(", "));
     }
 
     static String columnList(TableDef table, List<Integer> ordinals) {

@@ -22,6 +22,7 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.SessionServices;
+import org.tarndb.planner.function.builtin.OperatorClasses;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.JobDef;
@@ -37,6 +38,8 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.IndexMethod;
+import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
 
@@ -117,6 +120,11 @@ public final class RowExpressionService implements RowExpressionCompiler {
         ColumnConversion conversion = ColumnConversion.bind(table, node, assignedTo, namesOf(environment), context);
         requireReproducible(conversion.isReproducible(), sql);
         return conversion;
+    }
+
+    @Override
+    public OperatorClass operatorClass(IndexMethod method, @Nullable String name, SqlType type) {
+        return OperatorClasses.find(OperatorClasses.all(), method, name, type);
     }
 
     @Override

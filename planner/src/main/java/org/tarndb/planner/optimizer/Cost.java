@@ -13,6 +13,9 @@ final class Cost {
     /** The cost of evaluating expressions for one row. */
     static final double EVALUATE = 0.2;
 
+    /** The cost of decoding a value and testing it with an operator that an inverted index supports. */
+    static final double MATCH = 6;
+
     static final double HASH_INSERT = 2;
     static final double HASH_PROBE = 1;
     /** The cost of testing one pair of rows in a nested loop join. */

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -16,6 +17,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.scan.AdaptiveScan;
 import org.tarndb.planner.exec.scan.EntryColumns;
+import org.tarndb.planner.exec.scan.InvertedScan;
 import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.setop.UnionAll;
@@ -25,10 +27,12 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.optimizer.predicate.InvertedAccess;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.ScanConditions;
@@ -47,7 +51,8 @@ import org.tarndb.storage.type.TypeKind;
  * <p>The primary key and each active index can offer a path with equality bounds on the leading key parts, a range on
  * the next part, and an order. Remaining conditions become a filter. A partial index is usable only if the conditions
  * imply its predicate. An index that covers all needed columns allows an index-only scan. If these paths are expensive,
- * skip scans and a separate path for each operand of an OR are considered too.
+ * skip scans and a separate path for each operand of an OR are considered too. All inverted indexes together offer one
+ * more path.
  */
 final class ScanPlanner {
     /** The cost up to which a plain path is accepted. Estimating the other kinds adds work to every execution. */
@@ -187,6 +192,10 @@ final class ScanPlanner {
                 return paths.get(0).candidate;
             }
         }
+        InvertedAccess inverted = statistics.invertedSearch(request.table(), request.conjuncts);
+        if (inverted != null) {
+            addInverted(request, conditions, inverted, resultRows, paths);
+        }
         if (cheapest(paths, request).candidate.cost() > CHEAP) {
             for (KeyAccess access : searches) {
                 KeyAccess skip = access.unused().isEmpty() ? null : conditions.skipScan(access.table(), access.index());
@@ -274,7 +283,7 @@ final class ScanPlanner {
         double random = Cost.randomAccess(statistics.rows(request.table()));
         double perRow = (access.isBounded() ? 1 : entryCost(request, access))
                 + (fetches ? Cost.FETCH * random : 0)
-                + (filter == null ? 0 : Cost.EVALUATE)
+                + (filter == null ? 0 : Cost.EVALUATE + matchCost(request, access.residual()))
                 + (direction.merges() ? Cost.HASH_PROBE : 0)
                 + (direction.reversedParts() > 0 ? SKIP_COST / 2 * random / groupRows(access, direction) : 0);
         double seek = access.isSkipScan() ? SKIP_COST : Cost.SEEK;
@@ -284,6 +293,54 @@ final class ScanPlanner {
             Candidate candidate = new Candidate(request.source.applyAsOf(plan), cost, order != null);
             paths.add(new Path(candidate, startup + scanned * perRow, perRow));
         }
+    }
+
+    /** Returns the cost for each row of the conditions that an inverted index could answer instead. */
+    private double matchCost(Request request, List<Expr> filter) {
+        InvertedAccess inverted = statistics.invertedSearch(request.table(), request.conjuncts);
+        return inverted == null || Collections.disjoint(filter, inverted.used()) ? 0 : Cost.MATCH;
+    }
+
+    private void addInverted(
+            Request request, ScanConditions conditions, InvertedAccess access, double resultRows, List<Path> paths) {
+        TableDef table = request.table();
+        TableTerms terms = terms(request.source);
+        KeyAccess allRows = ScanConditions.of(List.of(), terms).access(table, null);
+        ScanOrder order = new OrderMatcher(allRows, terms, conditions.fixedTerms(), request.required.order()).match();
+        boolean ordered = order != null && order.isPlain();
+        double found = statistics.rows(table, access);
+        double result = Math.min(resultRows, found);
+        double read = ordered && request.required.rows() < result ? request.required.rows() * found / result : found;
+        BitSet needed = request.used.toBitSet();
+        access.unused().forEach(condition -> Exprs.collectColumns(condition, needed));
+        List<Integer> columns = columnsToRead(request, request.conjuncts);
+        List<Integer> exactColumns = IntStream.range(0, columns.size())
+                .mapToObj(i -> columns.get(i) < 0 || needed.get(request.fields.get(i))
+                        ? columns.get(i)
+                        : TableColumns.presenceOf(columns.get(i)))
+                .toList();
+        Plan plan = new InvertedScan(
+                table,
+                access.condition(),
+                ordered && order != null && order.descending(),
+                new InvertedScan.Rows(columns, filter(request, request.conjuncts)),
+                new InvertedScan.Rows(exactColumns, filter(request, access.unused())),
+                result);
+        double random = Cost.randomAccess(statistics.rows(table));
+        // The rows are fetched in key order, so they are closer together the more there are.
+        double fetch = Cost.FETCH * Math.min(random, Math.max(1, statistics.rows(table) / Math.max(1, found) / 4));
+        double perRow = 1 + fetch + Cost.MATCH / 2;
+        double startup = access.condition().terms().count() * Cost.SEEK * random;
+        if (allowedPaths.allows(plan)) {
+            Candidate candidate = new Candidate(request.source.applyAsOf(plan), startup + read * perRow, ordered);
+            paths.add(new Path(candidate, startup + found * perRow, perRow));
+        }
+    }
+
+    private static @Nullable CompiledExpr filter(Request request, List<Expr> conjuncts) {
+        return conjuncts.isEmpty()
+                ? null
+                : ExprCompiler.compile(Exprs.remapColumns(Logical.and(conjuncts), request.fields::indexOf));
     }
 
     /**

@@ -13,6 +13,7 @@ import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.modify.ModifyScan;
 import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.scan.CountRows;
+import org.tarndb.planner.exec.scan.InvertedScan;
 import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.SnapshotScan;
 import org.tarndb.planner.exec.scan.TableScan;
@@ -182,6 +183,9 @@ public record PlannedStatement(
 
     private static @Nullable TableDef tableOf(Plan plan) {
         if (plan instanceof TableScan scan) {
+            return scan.table();
+        }
+        if (plan instanceof InvertedScan scan) {
             return scan.table();
         }
         if (plan instanceof KeyLookup lookup) {

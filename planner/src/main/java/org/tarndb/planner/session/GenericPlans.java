@@ -12,6 +12,7 @@ import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.StatementShape;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.scan.InvertedScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.planner.exec.statement.StatementPlan;
@@ -183,6 +184,9 @@ final class GenericPlans {
     private static Object accessPath(Plan node) {
         if (node instanceof VirtualScan scan && scan.search() != null) {
             return scan.search().column();
+        }
+        if (node instanceof InvertedScan scan) {
+            return scan.condition().terms().map(term -> term.index().id()).toList();
         }
         if (!(node instanceof TableScan scan)) {
             return node.getClass();

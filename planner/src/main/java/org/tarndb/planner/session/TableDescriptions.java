@@ -126,7 +126,7 @@ final class TableDescriptions {
         List<TableInfo.KeyPart> key = table.primaryKey().stream()
                 .map(ordinal -> describeKeyColumn(table, ordinal, false))
                 .toList();
-        return new TableInfo.Index(table.primaryKeyName(), true, true, key, null);
+        return new TableInfo.Index(table.primaryKeyName(), true, true, key, null, "btree");
     }
 
     private static TableInfo.Index describeIndex(TableDef table, IndexDef index) {
@@ -140,7 +140,8 @@ final class TableDescriptions {
                 index.shape().primary(),
                 index.unique(),
                 key,
-                index.shape().predicate());
+                index.shape().predicate(),
+                index.shape().method().sqlName());
     }
 
     private static TableInfo.ForeignKey describeForeignKey(Catalog catalog, TableDef table, ForeignKeyDef key) {

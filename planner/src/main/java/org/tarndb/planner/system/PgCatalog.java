@@ -14,6 +14,7 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.NamedOid;
 
 /** The views of {@code pg_catalog}. This class defines those that describe the database as a whole. */
@@ -137,7 +138,14 @@ final class PgCatalog {
 
     private static List<ViewBuilder<?>> fixedViews() {
         List<ViewBuilder<?>> views = new ArrayList<>();
-        views.add(named("pg_am", "amname", PgRelationViews.HEAP, PgRelationViews.BTREE)
+        views.add(named(
+                        "pg_am",
+                        "amname",
+                        Stream.concat(
+                                        Stream.of(PgRelationViews.HEAP),
+                                        Stream.of(IndexMethod.values())
+                                                .map(method -> new NamedOid(method.oid(), method.sqlName())))
+                                .toArray(NamedOid[]::new))
                 .column("amtype text", method -> method.equals(PgRelationViews.HEAP) ? 't' : 'i'));
         views.add(named("pg_collation", "collname", PgTypeViews.DEFAULT_COLLATION, PgTypeViews.C_COLLATION)
                 .constants("collnamespace oid=11, collowner oid=10, collprovider text=d, collisdeterministic bool=t"));

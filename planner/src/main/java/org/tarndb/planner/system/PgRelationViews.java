@@ -30,7 +30,6 @@ import org.tarndb.storage.type.TypeOids;
 /** The views of {@code pg_catalog} that describe tables, views, sequences and their columns. */
 final class PgRelationViews {
     static final NamedOid HEAP = new NamedOid(2, "heap");
-    static final NamedOid BTREE = new NamedOid(403, "btree");
 
     private record Attribute(long relationOid, int number, ColumnDef column, boolean dropped) {
         SqlType type() {
@@ -65,7 +64,7 @@ final class PgRelationViews {
                 .column("relowner oid", (r, scan) -> scan.ownerOid(r.object()))
                 .column("relam oid", r -> switch (r.kind()) {
                     case 'r', 'm' -> HEAP.oid();
-                    case 'i' -> BTREE.oid();
+                    case 'i' -> (long) r.requireIndex().shape().method().oid();
                     default -> 0L;
                 })
                 .constants("relfilenode oid=0, reltablespace oid=0, relpages int4=0")
@@ -123,6 +122,9 @@ final class PgRelationViews {
     }
 
     private static @Nullable List<String> options(PgRelation relation) {
+        if (relation.index() != null && !relation.index().shape().parameters().isEmpty()) {
+            return relation.index().shape().parameters();
+        }
         Map<String, String> options = relation.object() instanceof ViewDef view
                 ? view.options()
                 : relation.isStored() ? relation.table().options() : Map.of();

@@ -1,8 +1,12 @@
 package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
@@ -11,10 +15,12 @@ import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.InvertedKeys;
+import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** The compiled key expressions and predicate of an index. Immutable. */
+/** The compiled key expressions, predicate and operator classes of an index. Immutable. */
 final class ComputedKey {
     private final KeyCodec codec;
     /** The expression for each key part, or null for a plain column. */
@@ -22,14 +28,36 @@ final class ComputedKey {
 
     private final @Nullable RowExpression predicate;
 
-    private ComputedKey(KeyCodec codec, @Nullable RowExpression[] parts, @Nullable RowExpression predicate) {
-        this.codec = codec;
+    private final List<SqlType> types;
+
+    /** Empty unless the index is inverted. */
+    private final List<OperatorClass> classes;
+
+    private final List<IndexColumn> columns;
+
+    private ComputedKey(
+            TableDef table, IndexDef index, @Nullable RowExpression[] parts, @Nullable RowExpression predicate) {
+        this.columns = index.columns();
+        this.types = IntStream.range(0, parts.length)
+                .mapToObj(i -> parts[i] == null
+                        ? table.columns().get(columns.get(i).ordinal()).type()
+                        : Objects.requireNonNull(parts[i]).type())
+                .toList();
+        this.classes = IntStream.range(0, index.shape().isInverted() ? parts.length : 0)
+                .mapToObj(i -> operatorClass(index, i, types.get(i)))
+                .toList();
+        this.codec = codec(
+                table,
+                index,
+                Arrays.stream(parts)
+                        .filter(Objects::nonNull)
+                        .map(RowExpression::type)
+                        .toList());
         this.parts = parts;
         this.predicate = predicate;
     }
 
     static ComputedKey compile(TableDef table, IndexDef index) {
-        List<SqlType> types = new ArrayList<>();
         @Nullable
         RowExpression[] parts = new @Nullable RowExpression[index.columns().size()];
         for (int i = 0; i < parts.length; i++) {
@@ -38,7 +66,6 @@ final class ComputedKey {
                 RowExpression expression = CompilerHolder.COMPILER.compile(
                         table, sql, index.shape().routines());
                 parts[i] = expression;
-                types.add(expression.type());
             }
         }
         String condition = index.shape().predicate();
@@ -49,7 +76,17 @@ final class ComputedKey {
         if (predicate != null && predicate.type().kind() != TypeKind.BOOLEAN) {
             throw new IllegalArgumentException("predicate of index \"" + index.name() + "\" is not boolean");
         }
-        return new ComputedKey(codec(table, index, types), parts, predicate);
+        return new ComputedKey(table, index, parts, predicate);
+    }
+
+    private static OperatorClass operatorClass(IndexDef index, int part, SqlType type) {
+        try {
+            return CompilerHolder.COMPILER.operatorClass(
+                    index.shape().method(), index.columns().get(part).operatorClass(), type);
+        } catch (TarnException e) {
+            // Recovery reports this code as a missing library rather than as a damaged journal.
+            throw e.code() == ErrorCode.UNDEFINED_OBJECT ? e.wrap(ErrorCode.UNDEFINED_FUNCTION, e.primaryMessage()) : e;
+        }
     }
 
     /**
@@ -58,6 +95,9 @@ final class ComputedKey {
      * @param expressionTypes the result types of the expression parts, in key order
      */
     static KeyCodec codec(TableDef table, IndexDef index, List<SqlType> expressionTypes) {
+        if (index.shape().isInverted()) {
+            return InvertedKeys.CODEC;
+        }
         List<KeyPart> parts = new ArrayList<>();
         int expressions = 0;
         for (IndexColumn column : index.columns()) {
@@ -81,6 +121,52 @@ final class ComputedKey {
     @Nullable
     RowExpression expression(int part) {
         return parts[part];
+    }
+
+    SqlType type(int part) {
+        return types.get(part);
+    }
+
+    OperatorClass operatorClass(int part) {
+        return classes.get(part);
+    }
+
+    /** Evaluates the key parts. */
+    @Nullable
+    Object[] values(RowLayout layout, byte[] row) {
+        @Nullable Object[] values = new @Nullable Object[parts.length];
+        for (int i = 0; i < parts.length; i++) {
+            RowExpression expression = parts[i];
+            values[i] =
+                    expression == null ? layout.get(row, columns.get(i).ordinal()) : expression.evaluate(layout, row);
+        }
+        return values;
+    }
+
+    /** Passes the encoded keys of an inverted index for some {@link #values} to an action. */
+    void forEachKey(@Nullable Object[] values, Consumer<KeyWriter> action) {
+        KeyWriter writer = new KeyWriter();
+        for (int i = 0; i < parts.length; i++) {
+            int part = i;
+            Object value = values[i];
+            try {
+                if (value != null) {
+                    classes.get(i).keys(types.get(i), value, key -> {
+                        InvertedKeys.write(writer, part, key);
+                        action.accept(writer);
+                    });
+                }
+            } catch (RuntimeException e) {
+                // A data exception would mean that the row has no entries, but the action may have received some.
+                if (e instanceof TarnException error && !error.code().sqlState().startsWith("22")) {
+                    throw e;
+                }
+                throw new TarnException(
+                        ErrorCode.EXTERNAL_ROUTINE_FAILED,
+                        "operator class \"" + classes.get(i).name() + "\" failed: " + e.getMessage(),
+                        e);
+            }
+        }
     }
 
     boolean uses(int ordinal) {

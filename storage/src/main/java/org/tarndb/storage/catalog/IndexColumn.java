@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
@@ -8,27 +9,32 @@ import org.tarndb.storage.format.Stored;
  *
  * @param ordinal the zero-based column position, or {@link #EXPRESSION}
  * @param expression the expression as SQL text, or null for a column
+ * @param operatorClass the name of the operator class, or null for the default class of the part's current type
+ * @param classParameters the parameters of the class as {@code name=value}, which have no effect
  */
 public record IndexColumn(
         @Stored(1) int ordinal,
         @Stored(value = 2, nullable = true) @Nullable String expression,
         @Stored(3) boolean descending,
-        @Stored(4) boolean nullsFirst) {
+        @Stored(4) boolean nullsFirst,
+        @Stored(value = 5, nullable = true) @Nullable String operatorClass,
+        @Stored(6) List<String> classParameters) {
     /** The ordinal of a key part that is an expression. */
     public static final int EXPRESSION = -1;
 
     public IndexColumn {
+        classParameters = List.copyOf(classParameters);
         if ((ordinal == EXPRESSION) != (expression != null)) {
             throw new IllegalArgumentException("index key part must be either a column or an expression");
         }
     }
 
     public IndexColumn(int ordinal, boolean descending, boolean nullsFirst) {
-        this(ordinal, null, descending, nullsFirst);
+        this(ordinal, null, descending, nullsFirst, null, List.of());
     }
 
     public IndexColumn(String expression, boolean descending, boolean nullsFirst) {
-        this(EXPRESSION, expression, descending, nullsFirst);
+        this(EXPRESSION, expression, descending, nullsFirst, null, List.of());
     }
 
     public boolean isExpression() {
@@ -36,6 +42,14 @@ public record IndexColumn(
     }
 
     IndexColumn withOrdinal(int changed) {
-        return new IndexColumn(changed, expression, descending, nullsFirst);
+        return new IndexColumn(changed, expression, descending, nullsFirst, operatorClass, classParameters);
+    }
+
+    IndexColumn withExpression(String changed) {
+        return new IndexColumn(ordinal, changed, descending, nullsFirst, operatorClass, classParameters);
+    }
+
+    public IndexColumn withOperatorClass(String name, List<String> parameters) {
+        return new IndexColumn(ordinal, expression, descending, nullsFirst, name, parameters);
     }
 }

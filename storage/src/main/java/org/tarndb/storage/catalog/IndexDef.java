@@ -111,8 +111,8 @@ public record IndexDef(
         return state == IndexState.ACTIVE;
     }
 
-    /** Returns whether the index is active and not partial. */
+    /** Returns whether the index is active and has exactly one entry for each row. */
     public boolean coversAllRows() {
-        return isActive() && shape.predicate() == null;
+        return isActive() && shape.predicate() == null && !shape.isInverted();
     }
 }

@@ -1,20 +1,26 @@
 package org.tarndb.storage.catalog;
 
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.KeyDictionary;
+import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * The mapping from table rows to the entries of one index.
  *
  * <p>An entry is the encoded index key followed by the row key. Its value is the included columns encoded as a row, or
- * {@link #NO_VALUE}. A partial index has entries only for rows whose predicate is TRUE. Thread-safe.
+ * {@link #NO_VALUE}. A partial index has entries only for rows whose predicate is TRUE. An inverted index has any
+ * number of {@link #keys} for a row, so the methods for its only {@link #key} do not apply. Thread-safe.
  */
 public sealed class IndexEntries permits TaskEntries {
     /** The entry value in an index without included columns. */
@@ -27,6 +33,7 @@ public sealed class IndexEntries permits TaskEntries {
 
     private final @Nullable RowLayout included;
     private final boolean isComputed;
+    private final boolean isInverted;
     /** Compiled lazily, so that a catalog can be loaded without an expression compiler. */
     private volatile @Nullable ComputedKey computed;
 
@@ -34,10 +41,11 @@ public sealed class IndexEntries permits TaskEntries {
         this.table = table;
         this.index = index;
         this.isComputed = index.shape().isComputed();
-        this.columnCodec = index.columns().stream().anyMatch(IndexColumn::isExpression)
+        this.isInverted = index.shape().isInverted();
+        this.columnCodec = !isInverted && index.columns().stream().anyMatch(IndexColumn::isExpression)
                 ? null
                 : ComputedKey.codec(table, index, List.of());
-        this.included = index.shape().included().isEmpty()
+        this.included = isInverted || index.shape().included().isEmpty()
                 ? null
                 : new RowLayout(index.shape().included().stream()
                         .map(ordinal -> table.columns().get(ordinal).type())
@@ -86,6 +94,23 @@ public sealed class IndexEntries permits TaskEntries {
         return index.columns().get(part).isExpression() ? computed().expression(part) : null;
     }
 
+    /** Returns the type of the column or expression of a zero-based key part. */
+    public SqlType type(int part) {
+        IndexColumn column = index.columns().get(part);
+        return column.isExpression()
+                ? computed().type(part)
+                : table.columns().get(column.ordinal()).type();
+    }
+
+    public boolean isInverted() {
+        return isInverted;
+    }
+
+    /** Returns the operator class of a zero-based key part of an inverted index. */
+    public OperatorClass operatorClass(int part) {
+        return computed().operatorClass(part);
+    }
+
     /** Returns whether the key, the predicate or the INCLUDE list uses the column. */
     public boolean usesColumn(int ordinal) {
         return index.columns().stream().anyMatch(column -> column.ordinal() == ordinal)
@@ -110,7 +135,7 @@ public sealed class IndexEntries permits TaskEntries {
 
     /** Compiles the expressions now, so that a later caller does not have to compile them while holding a latch. */
     public void compile() {
-        if (isComputed) {
+        if (isComputed || isInverted) {
             computed();
         }
     }
@@ -130,6 +155,9 @@ public sealed class IndexEntries permits TaskEntries {
      * @throws TarnException a data exception (SQLSTATE class 22) if evaluating an expression fails
      */
     public byte @Nullable [] key(byte[] row) {
+        if (isInverted) {
+            throw TarnException.internal("inverted index " + this + " has no single key");
+        }
         if (!contains(row)) {
             return null;
         }
@@ -137,22 +165,99 @@ public sealed class IndexEntries permits TaskEntries {
         return plain != null ? plain.keyOf(table.layout(), row) : computed().keyOf(table.layout(), row);
     }
 
+    /**
+     * Passes the encoded keys of a row in an inverted index to an action, possibly several times each. If an expression
+     * fails, the action receives none.
+     */
+    public void forEachKey(byte[] row, Consumer<KeyWriter> action) {
+        if (contains(row)) {
+            computed().forEachKey(computed().values(table.layout(), row), action);
+        }
+    }
+
+    /** Returns the keys of a row in any kind of index, or none for null. Fails like {@link #key}. */
+    public KeyDictionary keys(byte @Nullable [] row) {
+        KeyDictionary keys = new KeyDictionary();
+        if (row != null && isInverted) {
+            forEachKey(row, key -> keys.add(key.buffer(), key.length()));
+        } else if (row != null) {
+            byte[] key = key(row);
+            if (key != null) {
+                keys.add(key, key.length);
+            }
+        }
+        return keys;
+    }
+
+    /** Returns the same keys as {@link #keys}, but none instead of a data exception. */
+    public KeyDictionary keysIfComputable(byte @Nullable [] row) {
+        try {
+            return keys(row);
+        } catch (TarnException e) {
+            if (!isEvaluationError(e)) {
+                throw e;
+            }
+            return new KeyDictionary();
+        }
+    }
+
+    /** Returns the same keys as {@link #keys}, but fails like {@link #keyForWrite}. */
+    public KeyDictionary keysForWrite(byte[] rowKey, byte @Nullable [] row) {
+        try {
+            return keys(row);
+        } catch (TarnException e) {
+            throw inRow(rowKey, e);
+        }
+    }
+
+    /** Evaluates the expressions of an inverted index without deriving keys. Fails like {@link #keyForWrite}. */
+    public void checkForWrite(byte[] rowKey, byte[] row) {
+        try {
+            evaluate(row);
+        } catch (TarnException e) {
+            throw inRow(rowKey, e);
+        }
+    }
+
+    void evaluate(byte[] row) {
+        if (isComputed && contains(row)) {
+            computed().values(table.layout(), row);
+        }
+    }
+
+    /** Returns true if two versions of a row certainly have the same keys. Reads no large value. */
+    public boolean haveSameInputs(byte @Nullable [] before, byte @Nullable [] after) {
+        if (before == null || after == null || isTask()) {
+            return false;
+        }
+        for (int i = 0; i < table.columns().size(); i++) {
+            if (!table.layout().sameValue(before, after, i) && reads(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns the same key as {@link #key}, but names the index and the row if an expression fails. */
     public byte @Nullable [] keyForWrite(byte[] rowKey, byte[] row) {
         try {
             return key(row);
         } catch (TarnException e) {
-            if (!isEvaluationError(e)) {
-                throw e;
-            }
-            // The subject decides who may see the row's values if a commit reports the error.
-            ObjectName name = table().name();
-            throw writeError(
-                    rowKey,
-                    e.subject() != null
-                            ? e
-                            : e.withSubject(new TarnException.Subject(name.schema(), name.name(), null, null)));
+            throw inRow(rowKey, e);
         }
+    }
+
+    private TarnException inRow(byte[] rowKey, TarnException e) {
+        if (!isEvaluationError(e)) {
+            return e;
+        }
+        // The subject decides who may see the row's values if a commit reports the error.
+        ObjectName name = table().name();
+        return writeError(
+                rowKey,
+                e.subject() != null
+                        ? e
+                        : e.withSubject(new TarnException.Subject(name.schema(), name.name(), null, null)));
     }
 
     TarnException writeError(byte[] rowKey, TarnException cause) {
@@ -303,6 +408,9 @@ public sealed class IndexEntries permits TaskEntries {
 
     /** Formats an index key for messages, for example {@code (name, city) = ('x', NULL)}. */
     public String describe(byte[] key) {
+        if (isInverted) {
+            return HexFormat.of().formatHex(key, 0, keyLength(key));
+        }
         Object[] values = codec().decode(key);
         StringBuilder names = new StringBuilder();
         StringBuilder literals = new StringBuilder();

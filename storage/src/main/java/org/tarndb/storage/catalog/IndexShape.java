@@ -5,6 +5,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.index.IndexMethod;
 
 /**
  * The part of an index definition that determines the index's contents.
@@ -20,6 +21,7 @@ import org.tarndb.storage.format.Stored;
  * @param primary whether the index is a deferrable primary key. Its table has row IDs, because row keys cannot repeat.
  * @param routines copies of the stored functions that the expressions call, directly or not. Entries are derived from
  *     these alone, so recovery and followers need neither a catalog nor a session.
+ * @param using null for a B-tree without storage parameters
  */
 public record IndexShape(
         @Stored(1) List<IndexColumn> columns,
@@ -30,7 +32,25 @@ public record IndexShape(
         @Stored(6) List<ObjectAddress> uses,
         @Stored(7) Deferral deferral,
         @Stored(8) boolean primary,
-        @Stored(9) List<RoutineDef> routines) {
+        @Stored(9) List<RoutineDef> routines,
+        @Stored(value = 10, nullable = true) @Nullable Using using) {
+
+    /**
+     * The declared method of an index.
+     *
+     * @param inverted whether the index has an entry for each key that its operator classes derive from a row.
+     *     Otherwise it is ordered by its columns, whatever the method.
+     * @param parameters the storage parameters as {@code name=value}, which have no effect
+     */
+    public record Using(
+            @Stored(1) IndexMethod method,
+            @Stored(2) boolean inverted,
+            @Stored(3) List<String> parameters) {
+        public Using {
+            parameters = List.copyOf(parameters);
+        }
+    }
+
     public IndexShape {
         columns = List.copyOf(columns);
         included = List.copyOf(included);
@@ -46,7 +66,17 @@ public record IndexShape(
             List<Integer> included,
             @Nullable String predicate,
             List<ObjectAddress> uses) {
-        this(columns, unique, nullsDistinct, included, predicate, uses, Deferral.NOT_DEFERRABLE, false, List.of());
+        this(
+                columns,
+                unique,
+                nullsDistinct,
+                included,
+                predicate,
+                uses,
+                Deferral.NOT_DEFERRABLE,
+                false,
+                List.of(),
+                null);
     }
 
     /** Creates a shape with NULLS DISTINCT, no included columns and no predicate. */
@@ -55,32 +85,55 @@ public record IndexShape(
     }
 
     public IndexShape withUnique(boolean isUnique) {
-        return new IndexShape(columns, isUnique, nullsDistinct, included, predicate, uses, deferral, primary, routines);
+        return new IndexShape(
+                columns, isUnique, nullsDistinct, included, predicate, uses, deferral, primary, routines, using);
     }
 
     public IndexShape withDeferral(Deferral changed, boolean isPrimary) {
-        return new IndexShape(columns, unique, nullsDistinct, included, predicate, uses, changed, isPrimary, routines);
+        return new IndexShape(
+                columns, unique, nullsDistinct, included, predicate, uses, changed, isPrimary, routines, using);
     }
 
     public IndexShape withNullsDistinct(boolean distinct) {
-        return new IndexShape(columns, unique, distinct, included, predicate, uses, deferral, primary, routines);
+        return new IndexShape(columns, unique, distinct, included, predicate, uses, deferral, primary, routines, using);
     }
 
     public IndexShape withIncluded(List<Integer> ordinals) {
-        return new IndexShape(columns, unique, nullsDistinct, ordinals, predicate, uses, deferral, primary, routines);
+        return new IndexShape(
+                columns, unique, nullsDistinct, ordinals, predicate, uses, deferral, primary, routines, using);
     }
 
     public IndexShape withPredicate(@Nullable String sql) {
-        return new IndexShape(columns, unique, nullsDistinct, included, sql, uses, deferral, primary, routines);
+        return new IndexShape(columns, unique, nullsDistinct, included, sql, uses, deferral, primary, routines, using);
     }
 
     public IndexShape withRoutines(List<RoutineDef> called) {
-        return new IndexShape(columns, unique, nullsDistinct, included, predicate, uses, deferral, primary, called);
+        return new IndexShape(
+                columns, unique, nullsDistinct, included, predicate, uses, deferral, primary, called, using);
     }
 
     public IndexShape withUses(List<ObjectAddress> addresses) {
         return new IndexShape(
-                columns, unique, nullsDistinct, included, predicate, addresses, deferral, primary, routines);
+                columns, unique, nullsDistinct, included, predicate, addresses, deferral, primary, routines, using);
+    }
+
+    public IndexShape withMethod(IndexMethod method, boolean inverted, List<String> parameters) {
+        Using changed =
+                method == IndexMethod.BTREE && parameters.isEmpty() ? null : new Using(method, inverted, parameters);
+        return new IndexShape(
+                columns, unique, nullsDistinct, included, predicate, uses, deferral, primary, routines, changed);
+    }
+
+    public IndexMethod method() {
+        return using == null ? IndexMethod.BTREE : using.method;
+    }
+
+    public boolean isInverted() {
+        return using != null && using.inverted;
+    }
+
+    public List<String> parameters() {
+        return using == null ? List.of() : using.parameters;
     }
 
     /** Returns the ordinals of the key parts that are columns, followed by those of the included columns. */
@@ -112,8 +165,7 @@ public record IndexShape(
                 columns.stream()
                         .map(column -> column.expression() == null
                                 ? column
-                                : new IndexColumn(
-                                        mapper.apply(column.expression()), column.descending(), column.nullsFirst()))
+                                : column.withExpression(mapper.apply(column.expression())))
                         .toList(),
                 unique,
                 nullsDistinct,
@@ -122,7 +174,8 @@ public record IndexShape(
                 uses,
                 deferral,
                 primary,
-                routines);
+                routines,
+                using);
     }
 
     /** Returns a copy with the column ordinals remapped, as needed after a column is dropped. */
@@ -139,6 +192,7 @@ public record IndexShape(
                 uses,
                 deferral,
                 primary,
-                routines);
+                routines,
+                using);
     }
 }

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.IndexMethod;
+import org.tarndb.storage.index.OperatorClass;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A {@link java.util.ServiceLoader} service that compiles index expressions and predicates.
@@ -36,6 +39,17 @@ public interface RowExpressionCompiler {
     default RowExpression compile(
             TableDef table, String sql, @Nullable ColumnDef assignedTo, JobDef.Environment environment) {
         return compile(table, sql);
+    }
+
+    /**
+     * Returns the operator class of a column of an inverted index.
+     *
+     * @param name the name of the class, or null for the default
+     * @throws TarnException UNDEFINED_OBJECT if the class is not on the class path
+     */
+    default OperatorClass operatorClass(IndexMethod method, @Nullable String name, SqlType type) {
+        throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot load operator classes")
+                .withHint("Add tarn-planner to the class path.");
     }
 
     /** A column default whose value differs for each row. Thread-safe. */

@@ -414,6 +414,15 @@ public final class TableDef implements SchemaObject {
         return keyCodec;
     }
 
+    public boolean hasInvertedIndex() {
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i).isInverted()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the row-to-entry mapping of each index, in the order of {@link #storedIndexes()}. */
     public List<IndexEntries> entries() {
         return entries;

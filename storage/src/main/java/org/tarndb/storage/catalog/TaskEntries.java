@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.JobDef.Task.Kind;
@@ -111,6 +112,22 @@ final class TaskEntries extends IndexEntries {
         byte[] key = kind == Kind.INDEX ? super.key(converted) : kind == Kind.COPY ? NO_KEY : null;
         TableDef target = conversion.target();
         return key != null && rekeyed ? join(key, target.keyCodec().keyOf(target.layout(), converted)) : key;
+    }
+
+    @Override
+    public void forEachKey(byte[] row, Consumer<KeyWriter> action) {
+        byte[] converted = conversion.convert(row);
+        TableDef target = conversion.target();
+        byte[] suffix = rekeyed ? target.keyCodec().keyOf(target.layout(), converted) : NO_KEY;
+        super.forEachKey(converted, key -> {
+            key.putRaw(suffix);
+            action.accept(key);
+        });
+    }
+
+    @Override
+    void evaluate(byte[] row) {
+        super.evaluate(conversion.convert(row));
     }
 
     @Override

@@ -21,6 +21,7 @@ import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.KeyDictionary;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -184,7 +185,7 @@ public final class TableCheck {
         if (areReadable(index, indexVersion.entries(), problems)) {
             // Looking up each row's entry would read a block per row, so do that only to describe a mismatch.
             try {
-                if (!indexVersion.entries().hasRuns() || !haveSameDigest(index, indexVersion)) {
+                if (!(indexVersion.entries().hasRuns() || index.isInverted()) || !haveSameDigest(index, indexVersion)) {
                     compare(index, indexVersion, problems);
                 }
             } catch (TarnException e) {
@@ -231,8 +232,10 @@ public final class TableCheck {
                 return false;
             }
             byte[] row = version.largeValues().attach(index, rows.value());
-            byte[] entry = index.entry(row, rows.key());
-            difference += entry == null ? 0 : hash(entry, index.value(row, rows.key()));
+            KeyDictionary keys = index.keys(row);
+            for (int i = 0; i < keys.size(); i++) {
+                difference += hash(index.entryOf(keys.get(i), rows.key()), index.value(row, rows.key()));
+            }
         }
         for (Cursor<byte[]> entries = indexVersion.entries().cursor(KeyRange.all()); entries.next(); ) {
             count = countAndCheckCancellation(count);
@@ -267,8 +270,9 @@ public final class TableCheck {
                 expected++;
                 continue; // Already reported by checkRows().
             }
-            byte[] entry = index.entry(version.largeValues().attach(index, rows.value()), rows.key());
-            if (entry != null) {
+            KeyDictionary keys = index.keys(version.largeValues().attach(index, rows.value()));
+            for (int i = 0; i < keys.size(); i++) {
+                byte[] entry = index.entryOf(keys.get(i), rows.key());
                 expected++;
                 compare(index, rows, indexVersion.entries().get(entry), problems);
             }
@@ -297,7 +301,8 @@ public final class TableCheck {
             if (row == null
                     || !indexVersion.cursor().covers(rowKey)
                     || !table.layout().isWellFormed(row)
-                    || !Arrays.equals(index.entry(version.largeValues().attach(index, row), rowKey), entries.key())) {
+                    || !index.keys(version.largeValues().attach(index, row))
+                            .contains(Arrays.copyOf(entries.key(), index.keyLength(entries.key())))) {
                 problems.add("entry " + index.describe(entries.key()) + " of row " + table.describeKey(rowKey)
                         + " has no matching row");
             }

@@ -167,7 +167,8 @@ public final class KeyWriter {
         }
     }
 
-    private void put(byte b) {
+    /** Appends a byte without encoding it. */
+    public void put(byte b) {
         ensureRemaining(1);
         buffer[length++] = b;
     }

@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -190,6 +191,32 @@ final class RowFormat implements RowReader {
     /** Returns the end offset, exclusive, of a variable-width column. */
     int variableEnd(byte[] row, int column) {
         return variablePart(row) + end(row, ~positions[column]);
+    }
+
+    boolean sameValue(byte[] row, byte[] other, int column) {
+        if (isNull(row, column) || isNull(other, column)) {
+            return isNull(row, column) == isNull(other, column);
+        }
+        if (types[column].width() > 0) {
+            return Objects.equals(get(row, column), get(other, column));
+        }
+        LargeValue large = largeValue(row, column);
+        LargeValue otherLarge = largeValue(other, column);
+        if (large != null && otherLarge != null) {
+            // A transaction uses one key for all values that it writes to a row.
+            return large.isAttached() && otherLarge.isAttached()
+                    ? large.hasSameBytes(otherLarge)
+                    : large.equals(otherLarge);
+        }
+        return large == null
+                && otherLarge == null
+                && Arrays.equals(
+                        row,
+                        variableStart(row, column),
+                        variableEnd(row, column),
+                        other,
+                        variableStart(other, column),
+                        variableEnd(other, column));
     }
 
     private int variablePart(byte[] row) {

@@ -255,6 +255,15 @@ public final class RowLayout implements RowReader {
         return stored < 0 ? 0 : format(row).inlineBytes(row, stored);
     }
 
+    /** Returns true if two rows certainly have the same value in a column. Reads no large value. */
+    public boolean sameValue(byte[] row, byte[] other, int column) {
+        if (schemaId(row) != schemaId(other)) {
+            return false;
+        }
+        int stored = storedColumn(row, column);
+        return stored < 0 || format(row).sameValue(row, other, stored);
+    }
+
     private int storedColumn(byte[] row, int column) {
         return schemaId(row) == schemaId ? column : oldSchemaReader(row).sources[column];
     }

@@ -154,6 +154,8 @@ public final class ChangeApplier {
         if (before == null) {
             throw TarnException.internal("table " + table + " is in the catalog but not in the version");
         }
+        SpilledRows.spillIfManyEntries(
+                table, rows, SpilledRows.invertedEntries(table, before, rows), sorts, cancellationCheck);
         return rows.hasRuns()
                 ? new SpilledRows(table.id(), rows, !follower, sorts, cancellationCheck).prepare(version)
                 : version.withTable(

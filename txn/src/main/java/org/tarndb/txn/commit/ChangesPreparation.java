@@ -40,6 +40,9 @@ import org.tarndb.txn.view.WriteSet;
 final class ChangesPreparation implements Preparation {
     /** The largest write set that is applied under the latch, which takes about 0.1 ms. */
     static final long SMALL_ROWS = 64;
+    /** A few milliseconds of work. A rebase gains nothing below that, because concurrent commits are as large. */
+    private static final long SMALL_INVERTED_ENTRIES = 16_384;
+
     /** The maximum number of concurrently changed tree entries that a rebase copies under the latch. */
     private static final long REBASE_BUDGET = 256;
     /** The number of optimistic rounds after which all the work is done under the latch. */
@@ -65,6 +68,10 @@ final class ChangesPreparation implements Preparation {
 
     private @Nullable JournalRecord record;
     private final boolean small;
+
+    /** The estimated number of entries that the rows on the heap write to inverted indexes. */
+    private final long invertedEntries;
+
     private @Nullable DatabaseVersion base;
     private @Nullable DatabaseVersion applied;
     private Map<Long, PrefetchedRows> prefetched = Map.of();
@@ -81,6 +88,7 @@ final class ChangesPreparation implements Preparation {
         this.allRows = all.writeSet();
         this.sorts = transaction == null ? SortSpace.HEAP : transaction.sorts();
         this.cancellationCheck = transaction == null ? () -> {} : transaction.abortSignal()::throwIfCancelled;
+        this.invertedEntries = weighInvertedIndexes(pipeline.tip(), all);
         this.spool = allRows.isSpilled() ? sorts.newSpool() : null;
         this.changes = spool == null
                 ? all
@@ -91,6 +99,7 @@ final class ChangesPreparation implements Preparation {
         this.checkedCatalog = checkedCatalog;
         // Catalog changes could invalidate prefetched rows.
         this.small = changes.writeSet().size() <= SMALL_ROWS
+                && invertedEntries <= SMALL_INVERTED_ENTRIES
                 && (changes.catalogChanges().isEmpty() || !writesRuns(pipeline.tip(), null));
         this.id = transaction == null ? null : transaction.id();
 
@@ -99,6 +108,21 @@ final class ChangesPreparation implements Preparation {
                 spilled.add(new SpilledRows(allRows.tableId(i), allRows.changes(i), true, sorts, cancellationCheck));
             }
         }
+    }
+
+    /** Spills the rows that have too many entries in inverted indexes, and returns the entries of the others. */
+    private long weighInvertedIndexes(DatabaseVersion tip, Changes all) {
+        Catalog catalog = allRows.bytes() > SMALL_INVERTED_ENTRIES ? all.applyTo(tip.catalog()) : tip.catalog();
+        long total = 0;
+        for (int i = 0; i < allRows.tableCount(); i++) {
+            TableDef table = catalog.table(allRows.tableId(i));
+            if (table != null && table.hasInvertedIndex()) {
+                long entries = SpilledRows.invertedEntries(table, tip.table(table.id()), allRows.changes(i));
+                SpilledRows.spillIfManyEntries(table, allRows.changes(i), entries, sorts, cancellationCheck);
+                total += allRows.changes(i).hasRuns() ? 0 : entries;
+            }
+        }
+        return total;
     }
 
     static PendingCommit prepare(
@@ -201,7 +225,7 @@ final class ChangesPreparation implements Preparation {
                         computed,
                         tip,
                         changes,
-                        Math.max(REBASE_BUDGET, changes.writeSet().size()));
+                        Math.max(REBASE_BUDGET, changes.writeSet().size() + invertedEntries));
         applied = rebased != null ? rebased : ChangeApplier.apply(tip, changes);
         base = tip;
     }
@@ -277,7 +301,8 @@ final class ChangesPreparation implements Preparation {
         if (!mayReadRuns && writesRuns(tip, from)) {
             throw new TipMovedException();
         }
-        DatabaseVersion rebased = Rebase.onto(from, computed, tip, changes, REBASE_BUDGET);
+        DatabaseVersion rebased = Rebase.onto(
+                from, computed, tip, changes, REBASE_BUDGET + Math.min(invertedEntries, SMALL_INVERTED_ENTRIES));
         if (rebased == null) {
             throw new TipMovedException();
         }

@@ -14,6 +14,7 @@ import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.index.EntryChange;
@@ -154,11 +155,29 @@ final class RowChangeApplier {
 
         void apply(byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
             boolean covered = version.cursor().covers(rowKey);
-            EntryChange change = EntryChange.of(
-                    index, before.largeValues(), rowKey, oldRow, newRow, covered && !newlyBuilt, !checksUniqueness);
-            if (change == null) {
-                return;
+            LargeValues values = before.largeValues();
+            boolean indexed = covered && !newlyBuilt;
+            if (!index.isInverted()) {
+                EntryChange change = EntryChange.of(index, values, rowKey, oldRow, newRow, indexed, !checksUniqueness);
+                if (change != null) {
+                    apply(rowKey, change, covered);
+                }
+            } else if (covered) {
+                EntryChange.forEach(
+                        index,
+                        values,
+                        rowKey,
+                        oldRow,
+                        newRow,
+                        indexed,
+                        !checksUniqueness,
+                        change -> apply(rowKey, change, true));
+            } else if (newRow != null && checksUniqueness && index.isComputed()) {
+                index.checkForWrite(rowKey, values.attach(index, newRow));
             }
+        }
+
+        private void apply(byte[] rowKey, EntryChange change, boolean covered) {
             byte[] removed = change.removedKey();
             byte[] written = change.writtenKey();
             if (covered && removed != null) {

@@ -41,6 +41,9 @@ final class SpilledRows {
     /** The number of times that a build may outdate an index layer before the commit restarts that build. */
     private static final int MAX_ATTEMPTS = 3;
 
+    /** Between the sizes for a word and for a trigram. */
+    private static final int ROW_BYTES_PER_KEY = 4;
+
     private record IndexLayer(BuildCursor cursor, UnaryOperator<SortedStore> changes, int attempts) {}
 
     private final long tableId;
@@ -63,6 +66,31 @@ final class SpilledRows {
         this.checksUniqueness = checksUniqueness;
         this.sorts = sorts;
         this.cancellationCheck = cancellationCheck;
+    }
+
+    /** Estimates the number of entries that the changes to a table write to its inverted indexes. */
+    static long invertedEntries(TableDef table, @Nullable TableVersion before, SortedStore changes) {
+        long entries = 0;
+        for (int i = 0; i < table.entries().size(); i++) {
+            IndexEntries index = table.entries().get(i);
+            if (index.isInverted()) {
+                IndexVersion stored =
+                        before == null ? null : before.index(index.index().id());
+                long perRow = before == null || stored == null
+                        ? 0
+                        : stored.entries().size() / Math.max(1, before.rows().size());
+                entries += Math.max(changes.size() * perRow, changes.heapBytes() / ROW_BYTES_PER_KEY);
+            }
+        }
+        return entries;
+    }
+
+    /** Spills changes that fit on the heap if their {@link #invertedEntries} would not. */
+    static void spillIfManyEntries(
+            TableDef table, SortedStore changes, long entries, SortSpace sorts, Runnable cancellationCheck) {
+        if (entries > 0 && entries * Changes.INDEX_ENTRY_BYTES > 2 * sorts.spillBytes() && !changes.hasRuns()) {
+            sorts.stores().space(table).spill(changes, cancellationCheck);
+        }
     }
 
     /**
@@ -192,17 +220,19 @@ final class SpilledRows {
             for (Cursor<byte[]> rows = changes.cursor(KeyRange.all()); rows.next(); ) {
                 cancellationCheck.run();
                 byte[] row = rows.value();
-                EntryChange change = EntryChange.of(
+                EntryChange.forEach(
                         index,
                         before.largeValues(),
                         rows.key(),
                         before.rows().get(rows.key()),
                         row == WriteSet.DELETED ? null : row,
                         false,
-                        !checksUniqueness);
-                if (change != null && (index.endsWithRowKey() || cursor.covers(rows.key()))) {
-                    sorter.add(rows.key(), adjustment.apply(rows.key(), change));
-                }
+                        !checksUniqueness,
+                        change -> {
+                            if (index.endsWithRowKey() || cursor.covers(rows.key())) {
+                                sorter.add(rows.key(), adjustment.apply(rows.key(), change));
+                            }
+                        });
             }
             return sorter.write(
                     cursor, checksUniqueness ? new UniqueCheck(index, existing, before.largeValues()) : entry -> {});

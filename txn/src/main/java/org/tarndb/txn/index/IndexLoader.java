@@ -10,7 +10,9 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.KeyDictionary;
 import org.tarndb.storage.sort.EntrySorter;
+import org.tarndb.storage.sort.PostingSorter;
 import org.tarndb.storage.sort.SortOptions;
 import org.tarndb.storage.sort.SortedEntries;
 import org.tarndb.storage.store.SortedStore;
@@ -106,6 +108,9 @@ public final class IndexLoader implements AutoCloseable {
     /** Replaces the sorter if the entries arrive in order. */
     private final @Nullable StoreLoader presorted;
 
+    /** Precedes the sorter for an inverted index. */
+    private final @Nullable PostingSorter postings;
+
     private final KeyWriter writer = new KeyWriter();
     private long entriesRead;
     private boolean limitsKeys = true;
@@ -126,9 +131,14 @@ public final class IndexLoader implements AutoCloseable {
         this.cancellationCheck = cancellationCheck;
         this.presorted = index.isSorted() ? newLoader(rows) : null;
         this.memory = space.reserve(index.isSorted() ? 0 : rows, sortBytes);
+        boolean groups = index.isInverted() && index.endsWithRowKey();
+        long recordBytes = groups ? memory.bytes() / 4 + 1 : memory.bytes();
         try {
             this.sorter = new EntrySorter(
-                    new SortOptions(memory.bytes(), space.files(), cancellationCheck, gate::onSpill), rows, withValues);
+                    new SortOptions(recordBytes, space.files(), cancellationCheck, gate::onSpill),
+                    rows,
+                    withValues || groups);
+            this.postings = groups ? new PostingSorter(sorter, memory.bytes() - recordBytes, cancellationCheck) : null;
         } catch (RuntimeException | Error e) {
             memory.close();
             throw e;
@@ -221,8 +231,26 @@ public final class IndexLoader implements AutoCloseable {
         entriesRead++;
     }
 
+    private void addInverted(byte[] rowKey, byte[] row) {
+        PostingSorter groups = postings;
+        if (groups == null) {
+            KeyDictionary entries = index.keys(row);
+            entries.forEach(entry -> sorter.add(entry, 0, entry.length, null));
+            entriesRead += entries.size();
+        } else {
+            index.forEachKey(row, key -> groups.addKey(key.buffer(), key.length()));
+            groups.endRow(rowKey);
+            entriesRead = groups.size();
+        }
+    }
+
+    /** Returns whether the writer holds an entry that remains to be added. */
     private boolean write(byte[] rowKey, byte[] row) {
         try {
+            if (index.isInverted()) {
+                addInverted(rowKey, row);
+                return false;
+            }
             return index.write(writer, row, rowKey);
         } catch (TarnException e) {
             if (!index.isEvaluationError(e)) {
@@ -255,7 +283,7 @@ public final class IndexLoader implements AutoCloseable {
         if (presorted != null) {
             return existing == SortedStore.empty() ? presorted.build() : presorted.buildOver(existing);
         }
-        SortedEntries sorted = sorter.sort();
+        SortedEntries sorted = postings == null ? sorter.sort() : postings.sort(index::keyLength);
         boolean copy = !existing.hasRuns()
                 && (entriesRead > MAX_POINT_INSERTS || entriesRead >= existing.size() / MIN_SIZE_RATIO);
         try (StoreLoader output = newLoader(entriesRead)) {

@@ -2,6 +2,7 @@ package org.tarndb.txn.isolation;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -9,6 +10,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.KeyDictionary;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
@@ -122,8 +124,8 @@ final class TableValidation {
     }
 
     private static boolean isRead(RangeSet read, IndexEntries index, byte @Nullable [] row, byte[] key) {
-        byte[] entry = row == null ? null : index.entry(row, key);
-        return entry != null && read.contains(entry);
+        KeyDictionary keys = index.keys(row);
+        return IntStream.range(0, keys.size()).anyMatch(i -> read.contains(IndexEntries.join(keys.get(i), key)));
     }
 
     /**
@@ -193,8 +195,10 @@ final class TableValidation {
     }
 
     private TarnException conflict(IndexEntries index, byte[] entry) {
-        byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
-        return conflict("key " + index.describe(key) + " in index \"" + index + "\"");
+        String object = index.isInverted()
+                ? "row " + table.describeKey(index.rowKey(entry))
+                : "key " + index.describe(Arrays.copyOf(entry, index.keyLength(entry)));
+        return conflict(object + " in index \"" + index + "\"");
     }
 
     private TarnException conflict(String object) {

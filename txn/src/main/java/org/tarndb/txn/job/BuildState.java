@@ -48,9 +48,11 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
         return def != null && def.isActive();
     }
 
-    /** Returns the number of rows up to and including the build cursor, which is an estimate for a partial index. */
+    /** Returns the number of rows up to and including the build cursor, which is an estimate for a partial or inverted index. */
     long rowsCovered() {
-        return (definition().shape().predicate() == null && !index.entries().isEmpty())
+        return (definition().shape().predicate() == null
+                                && !entries().isInverted()
+                                && !index.entries().isEmpty())
                         || index.cursor() == BuildCursor.START
                 ? index.entries().size()
                 : rows().estimate(upTo(index.cursor()));

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.KeyDictionary;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.store.StoreSpace;
@@ -105,21 +106,29 @@ final class StepTree {
             IndexEntries index, SortedStore version, StoreEditor start, Listener listener) {
         StoreEditor editor = start;
         for (DiffCursor<byte[]> diff = version.changesSince(rows, covered, listener::onRowsSkipped); diff.next(); ) {
-            byte[] oldKey = keyOf(index, diff.before());
-            byte[] after = diff.after();
-            if (oldKey != null && (after == null || !Arrays.equals(oldKey, index.keyIfComputable(after)))) {
-                editor.delete(oldKey);
-            }
+            index.keys(diff.before()).forEachNotIn(index.keysIfComputable(diff.after()), editor::delete);
             listener.onRowProcessed();
             editor = spillIfLarge(editor, listener);
         }
         return editor;
     }
 
-    /** Applies the change of one row, and returns whether it added a key. */
+    /** Applies the change of one row, and returns whether it added a key that may have to be unique. */
     private static boolean apply(IndexEntries index, DiffCursor<byte[]> change, StoreEditor editor) {
         byte[] before = change.before();
         byte[] after = change.after();
+        if (index.isInverted()) {
+            if (!index.haveSameInputs(before, after)) {
+                KeyDictionary oldKeys = index.keys(before);
+                KeyDictionary newKeys = index.keys(after);
+                if (index.endsWithRowKey()) {
+                    oldKeys.forEachNotIn(newKeys, key -> editor.delete(IndexEntries.join(key, change.key())));
+                }
+                newKeys.forEachNotIn(
+                        oldKeys, key -> editor.insert(index.entryOf(key, change.key()), IndexEntries.NO_VALUE));
+            }
+            return false;
+        }
         byte[] oldKey = keyOf(index, before);
         byte[] newKey = keyOf(index, after);
         boolean sameKey = Arrays.equals(oldKey, newKey);

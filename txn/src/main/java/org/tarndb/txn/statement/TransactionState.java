@@ -17,6 +17,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.KeyDictionary;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
@@ -471,9 +472,12 @@ public final class TransactionState extends ActiveTransaction {
     private static long entryBytes(IndexEntries index, SortedStore rows) {
         long bytes = 0;
         for (Cursor<byte[]> row = rows.cursor(KeyRange.all()); row.next(); ) {
-            byte[] key = row.value() == WriteSet.DELETED ? null : index.keyIfComputable(row.value());
-            if (key != null) {
-                bytes += INDEX_ENTRY_BYTES + key.length + row.key().length + index.value(row.value(), row.key()).length;
+            KeyDictionary keys = index.keysIfComputable(row.value() == WriteSet.DELETED ? null : row.value());
+            for (int i = 0; i < keys.size(); i++) {
+                bytes += INDEX_ENTRY_BYTES
+                        + keys.get(i).length
+                        + row.key().length
+                        + index.value(row.value(), row.key()).length;
             }
         }
         return bytes;

@@ -1,6 +1,7 @@
 package org.tarndb.txn.view;
 
 import java.util.HexFormat;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.error.ErrorCode;
@@ -35,11 +36,10 @@ final class IndexRowCursor implements RowCursor {
         return true;
     }
 
-    private byte[] requireRow(byte @Nullable [] found, byte[] rowKey) {
+    static byte[] requireRow(byte @Nullable [] found, byte[] rowKey, Supplier<String> index) {
         if (found == null) {
             throw new TarnException(
-                            ErrorCode.INDEX_CORRUPTED,
-                            "index \"" + index + "\" has an entry for a row that does not exist")
+                            ErrorCode.INDEX_CORRUPTED, index.get() + " has an entry for a row that does not exist")
                     .withDetail("The row key is " + HexFormat.of().formatHex(rowKey) + ".")
                     .withHint("Run CHECK TABLE, then rebuild the index with REINDEX.");
         }
@@ -59,7 +59,7 @@ final class IndexRowCursor implements RowCursor {
     @Override
     public byte[] row() {
         if (row == NONE) {
-            row = requireRow((entries.isOwn() ? changes : rows).get(key), key);
+            row = requireRow((entries.isOwn() ? changes : rows).get(key), key, () -> "index \"" + index + "\"");
         }
         return row;
     }

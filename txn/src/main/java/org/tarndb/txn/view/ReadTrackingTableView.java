@@ -1,9 +1,12 @@
 package org.tarndb.txn.view;
 
+import java.util.Objects;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.isolation.TableReads;
@@ -60,6 +63,19 @@ final class ReadTrackingTableView implements TableView {
     public RowCursor scanEntries(IndexDef index, KeyRange range, boolean descending) {
         RowCursor cursor = table.scanEntries(index, range, descending);
         return new TrackingCursor(cursor, cursor::key, reads.scan(index.id(), range, descending));
+    }
+
+    @Override
+    public RowCursor search(
+            IndexSearch search, boolean descending, LongFunction<EntrySorter> sorters, Runnable cancellationCheck) {
+        if (search == IndexSearch.ALL) {
+            return scan(KeyRange.all(), descending);
+        }
+        search.forEachNecessaryLeaf(
+                table,
+                leaf -> reads.scan(Objects.requireNonNull(leaf.index()).id(), leaf.entries(), false)
+                        .markExhausted());
+        return table.search(search, descending, sorters, cancellationCheck);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package org.tarndb.txn.view;
 
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.LargeValues;
 
@@ -35,6 +37,14 @@ public interface TableView {
      * columns as its row.
      */
     RowCursor scanEntries(IndexDef index, KeyRange range, boolean descending);
+
+    /**
+     * Scans the rows that a search of active inverted indexes finds, in row key order.
+     *
+     * @param sorters creates a sorter without values for an estimated number of row keys; the caller closes them
+     */
+    RowCursor search(
+            IndexSearch search, boolean descending, LongFunction<EntrySorter> sorters, Runnable cancellationCheck);
 
     /** Returns the exact row count. Costs one lookup for each row that the transaction has changed. */
     long count();

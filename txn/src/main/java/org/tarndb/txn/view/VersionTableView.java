@@ -1,11 +1,13 @@
 package org.tarndb.txn.view;
 
 import java.util.Objects;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.store.DeadRanges;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
@@ -93,6 +95,21 @@ final class VersionTableView implements TableView {
     }
 
     @Override
+    public RowCursor search(
+            IndexSearch search, boolean descending, LongFunction<EntrySorter> sorters, Runnable cancellationCheck) {
+        if (search == IndexSearch.ALL) {
+            return scan(KeyRange.all(), descending);
+        }
+        Postings stored = new Postings(this::activeEntries, descending, sorters, cancellationCheck);
+        Postings own = new Postings(
+                index -> writeSetIndexes.entries(table.entries(index), changes, largeValues()),
+                descending,
+                sorters,
+                cancellationCheck);
+        return new SearchCursor(stored, stored.open(search), own.open(changes.isEmpty() ? IndexSearch.NONE : search));
+    }
+
+    @Override
     public long count() {
         return version.rows().size() + addedRows;
     }
@@ -133,6 +150,51 @@ final class VersionTableView implements TableView {
             throw TarnException.internal("index " + index.name() + " is read while it is being built");
         }
         return found.entries();
+    }
+
+    /** Merges the matches in the version, except those of changed rows, with the matches in the write set. */
+    private final class SearchCursor implements RowCursor {
+        private final Postings order;
+        private final Postings.Stream stored;
+        private final Postings.Stream own;
+        private boolean hasStored = true;
+        private boolean hasOwn = true;
+
+        /** The stream that is positioned on the current row, or null before the first. */
+        private Postings.@Nullable Stream current;
+
+        SearchCursor(Postings order, Postings.Stream stored, Postings.Stream own) {
+            this.order = order;
+            this.stored = stored;
+            this.own = own;
+        }
+
+        @Override
+        public boolean next() {
+            if (current != own && hasStored) {
+                do {
+                    hasStored = stored.advance(null);
+                } while (hasStored && isChanged(stored.current));
+            }
+            if (current != stored && hasOwn) {
+                hasOwn = own.advance(null);
+            }
+            current = hasOwn && (!hasStored || order.compare(own.current, stored.current) < 0) ? own : stored;
+            return hasStored || hasOwn;
+        }
+
+        @Override
+        public byte[] key() {
+            return Objects.requireNonNull(current).current;
+        }
+
+        @Override
+        public byte[] row() {
+            return IndexRowCursor.requireRow(
+                    (current == own ? changes : version.rows()).get(key()),
+                    key(),
+                    () -> "an index of table \"" + table.name() + "\"");
+        }
     }
 
     /** A scan of a table that the transaction has not changed. */

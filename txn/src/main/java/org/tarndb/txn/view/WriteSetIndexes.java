@@ -66,7 +66,7 @@ public final class WriteSetIndexes {
         Cursor<byte[]> uncomputable = current.uncomputable.cursor(KeyRange.all());
         if (uncomputable.next()) {
             // Evaluate the expression again to throw its error.
-            index.keyForWrite(uncomputable.key(), uncomputable.value());
+            index.keysForWrite(uncomputable.key(), uncomputable.value());
         }
         return current.entries;
     }
@@ -99,6 +99,12 @@ public final class WriteSetIndexes {
             while (diff.next()) {
                 byte[] key = diff.key();
                 byte[] before = diff.before();
+                if (index.isInverted()
+                        && before != WriteSet.DELETED
+                        && diff.after() != WriteSet.DELETED
+                        && index.haveSameInputs(before, diff.after())) {
+                    continue;
+                }
                 if (before != null && before != WriteSet.DELETED) {
                     remove(index, entries, key, cached.values.attach(index, before));
                     uncomputable.remove(key);
@@ -120,15 +126,23 @@ public final class WriteSetIndexes {
     }
 
     private static void remove(IndexEntries index, StoreEditor entries, byte[] rowKey, byte[] row) {
+        if (index.isInverted()) {
+            index.keysIfComputable(row).forEach(key -> entries.delete(IndexEntries.join(key, rowKey)));
+            return;
+        }
         byte[] key = index.keyIfComputable(row);
         if (key != null) {
             entries.delete(IndexEntries.join(key, rowKey));
         }
     }
 
-    /** Adds the row's entry, or returns false if an index expression fails. */
+    /** Adds the row's entries, or returns false if an index expression fails. */
     private static boolean put(IndexEntries index, StoreEditor entries, byte[] rowKey, byte[] row) {
         try {
+            if (index.isInverted()) {
+                index.keys(row).forEach(key -> entries.insert(IndexEntries.join(key, rowKey), IndexEntries.NO_VALUE));
+                return true;
+            }
             byte[] entry = index.entry(row, rowKey);
             if (entry != null) {
                 entries.insert(entry, index.value(row, rowKey));

@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.query.SortItem;
  * A CREATE INDEX statement.
  *
  * @param name the index name, optionally qualified with the table's schema, or null to generate one
+ * @param method the name after USING, or null
  * @param keys the key columns and expressions, in order
  * @param nullsDistinct false if NULLS NOT DISTINCT is specified
  * @param where the predicate of a partial index, or null
@@ -23,7 +24,8 @@ public record CreateIndex(
         boolean unique,
         boolean ifNotExists,
         QualifiedName table,
-        List<SortItem> keys,
+        @Nullable Identifier method,
+        List<Key> keys,
         List<Identifier> include,
         boolean nullsDistinct,
         @Nullable Expression where,
@@ -32,6 +34,16 @@ public record CreateIndex(
         List<Option> options,
         Position position)
         implements Statement {
+
+    /**
+     * A key column or expression.
+     *
+     * @param hasDirection whether ASC or DESC is specified
+     * @param parameters the parameters of the operator class
+     */
+    public record Key(
+            SortItem item, boolean hasDirection, @Nullable QualifiedName operatorClass, List<Option> parameters) {}
+
     public CreateIndex {
         keys = List.copyOf(keys);
         include = List.copyOf(include);

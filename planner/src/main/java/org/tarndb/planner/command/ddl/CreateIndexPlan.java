@@ -31,8 +31,10 @@ public final class CreateIndexPlan extends DdlCommand {
 
     public CreateIndexPlan(CreateIndex node) {
         super(
-                node.online() ? new OnlineClause(node.nowait(), node.options(), node.position()) : null,
-                IndexOptions.ofNewIndex(node.options(), node.online()));
+                node.online()
+                        ? new OnlineClause(node.nowait(), IndexOptions.buildOptions(node.options()), node.position())
+                        : null,
+                IndexOptions.ofNewIndex(IndexOptions.buildOptions(node.options()), node.online()));
         this.node = node;
     }
 
@@ -123,7 +125,7 @@ public final class CreateIndexPlan extends DdlCommand {
     /** Returns the distinct names of the key parts and included columns, from which an index name is generated. */
     private List<String> columnNames() {
         return ConstraintNames.distinct(Stream.concat(
-                node.keys().stream().map(key -> label(key.expression())),
+                node.keys().stream().map(key -> label(key.item().expression())),
                 node.include().stream().map(Identifier::text)));
     }
 

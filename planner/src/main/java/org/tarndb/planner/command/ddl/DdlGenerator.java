@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
@@ -31,6 +33,7 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.Interval;
@@ -146,12 +149,27 @@ public final class DdlGenerator {
                     + index.deferral().sql() + build;
         }
         return "CREATE " + (index.unique() ? "UNIQUE " : "") + "INDEX " + quote(index.name()) + " ON " + name(table)
-                + " " + shape(table, shape) + build;
+                + " "
+                + (shape.parameters().isEmpty() || index.isActive()
+                        ? shape(table, shape) + build
+                        : shape(table, shape.withMethod(shape.method(), shape.isInverted(), withBuildOptions(index)))
+                                + " ONLINE NOWAIT");
+    }
+
+    /** A statement has only one WITH clause. */
+    private static List<String> withBuildOptions(IndexDef index) {
+        List<String> all = new ArrayList<>(index.shape().parameters());
+        index.options().forEach((name, value) -> all.add(name.toLowerCase(Locale.ROOT) + "=" + value));
+        return all;
     }
 
     public static String shape(TableDef table, IndexShape shape) {
-        return indexColumns(table, shape)
+        return (shape.method() == IndexMethod.BTREE
+                        ? ""
+                        : "USING " + shape.method().sqlName() + " ")
+                + indexColumns(table, shape)
                 + nullTreatment(shape)
+                + (shape.parameters().isEmpty() ? "" : " WITH (" + PgRelation.parameters(shape.parameters()) + ")")
                 + (shape.predicate() == null ? "" : " WHERE " + shape.predicate());
     }
 
@@ -169,7 +187,10 @@ public final class DdlGenerator {
                 ? "(" + part.expression() + ")"
                 : quote(table.columns().get(part.ordinal()).name());
         String nulls = part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST";
-        return key + (part.descending() ? " DESC" : "") + (part.nullsFirst() == part.descending() ? "" : nulls);
+        return key
+                + PgRelation.operatorClass(part)
+                + (part.descending() ? " DESC" : "")
+                + (part.nullsFirst() == part.descending() ? "" : nulls);
     }
 
     String addForeignKey(TableDef table, ForeignKeyDef key) {

@@ -2,20 +2,103 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.storage.catalog.IndexOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.job.JobSettings;
 
-/** Parser for the options of an index build. */
+/** Parser for the options of an index build, and for PostgreSQL's parameters of methods and operator classes. */
 final class IndexOptions {
+    /**
+     * A parameter that is validated and stored, but has no effect.
+     *
+     * @param owners a pattern for the methods and operator classes that have the parameter
+     * @param type the type of the value, or null for {@code on}, {@code off} or {@code auto}
+     */
+    private record Parameter(
+            String owners, String name, @Nullable SqlType type, double min, double max) {
+
+        boolean accepts(String text) {
+            if (type == null) {
+                return text.matches("(?i)on|off|auto");
+            }
+            try {
+                return !(type.parse(text, ZoneOffset.UTC) instanceof Number number)
+                        || (number.doubleValue() >= min && number.doubleValue() <= max);
+            } catch (TarnException e) {
+                return false;
+            }
+        }
+    }
+
+    private static final List<Parameter> PARAMETERS = List.of(
+            new Parameter("btree|hash|gist|spgist", "fillfactor", SqlType.DOUBLE, 10, 100),
+            new Parameter("btree", "deduplicate_items", SqlType.BOOLEAN, 0, 0),
+            new Parameter("gist", "buffering", null, 0, 0),
+            new Parameter("gin", "fastupdate", SqlType.BOOLEAN, 0, 0),
+            new Parameter("gin", "gin_pending_list_limit", SqlType.DOUBLE, 64, Integer.MAX_VALUE),
+            new Parameter("brin", "pages_per_range", SqlType.DOUBLE, 1, 131_072),
+            new Parameter("brin", "autosummarize", SqlType.BOOLEAN, 0, 0),
+            new Parameter("gist (tsvector|gist_trgm|gist_hstore)_ops", "siglen", SqlType.DOUBLE, 1, 2024),
+            new Parameter("brin .*_bloom_ops", "n_distinct_per_range", SqlType.DOUBLE, -1, Integer.MAX_VALUE),
+            new Parameter("brin .*_bloom_ops", "false_positive_rate", SqlType.DOUBLE, 0.0001, 0.25),
+            new Parameter("brin .*_minmax_multi_ops", "values_per_range", SqlType.DOUBLE, 8, 256));
+
     private IndexOptions() {}
+
+    /** Returns the options of CREATE INDEX that are not storage parameters. */
+    static List<Option> buildOptions(List<Option> options) {
+        return options.stream()
+                .filter(option -> Arrays.stream(IndexOption.values())
+                        .anyMatch(known ->
+                                known.name().equalsIgnoreCase(option.name().text())))
+                .toList();
+    }
+
+    /**
+     * Validates parameters and returns them as {@code name=value}.
+     *
+     * @param owner the name of a method, optionally followed by a space and that of an operator class
+     * @throws TarnException INVALID_PARAMETER_VALUE
+     */
+    static List<String> parameters(String owner, List<Option> options) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (Option option : options) {
+            String name = option.name().text();
+            Parameter parameter = PARAMETERS.stream()
+                    .filter(known -> known.name.equals(name) && owner.matches(known.owners))
+                    .findFirst()
+                    .orElseThrow(() -> errorAt(
+                            option, ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized parameter \"" + name + "\""));
+            String text = Objects.requireNonNullElse(SettingValues.of(name, option.value()), "default");
+            if (!parameter.accepts(text)) {
+                throw errorAt(
+                        option,
+                        ErrorCode.INVALID_PARAMETER_VALUE,
+                        "invalid value for parameter \"" + name + "\": \"" + text + "\"");
+            }
+            if (values.put(name, name + "=" + text) != null) {
+                throw errorAt(
+                        option,
+                        ErrorCode.INVALID_PARAMETER_VALUE,
+                        "parameter \"" + name + "\" specified more than once");
+            }
+        }
+        return List.copyOf(values.values());
+    }
 
     /**
      * Returns the settings for a new build.

@@ -3,18 +3,22 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.statement.CreateIndex;
+import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
@@ -23,6 +27,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.builtin.OperatorClasses;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
@@ -34,6 +39,10 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.IndexMethod;
+import org.tarndb.storage.index.InvertedKeys;
+import org.tarndb.storage.index.OperatorClass;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -48,6 +57,7 @@ final class IndexShapeBuilder {
     private final EvaluationContext statement;
     private final List<ObjectAddress> uses = new ArrayList<>();
     private final List<RoutineDef> routines = new ArrayList<>();
+    private boolean inverted;
 
     IndexShapeBuilder(TableDef table, EvaluationContext statement) {
         this.table = table;
@@ -65,7 +75,11 @@ final class IndexShapeBuilder {
             throw errorAt(node, ErrorCode.INVALID_DEFINITION, "NULLS NOT DISTINCT requires a unique index")
                     .withHint("Use CREATE UNIQUE INDEX or remove the clause.");
         }
-        return new IndexShape(columns(node), node.unique())
+        IndexMethod method = method(node);
+        List<Option> parameters = new ArrayList<>(node.options());
+        parameters.removeAll(IndexOptions.buildOptions(parameters));
+        return new IndexShape(columns(node, method), node.unique())
+                .withMethod(method, inverted, IndexOptions.parameters(method.sqlName(), parameters))
                 .withNullsDistinct(node.nullsDistinct())
                 .withIncluded(included(node))
                 .withPredicate(node.where() == null ? null : predicate(node.where()))
@@ -73,19 +87,61 @@ final class IndexShapeBuilder {
                 .withRoutines(routines);
     }
 
-    private List<IndexColumn> columns(CreateIndex node) {
+    /** Returns the method, which must support the clauses that it does in PostgreSQL. */
+    private static IndexMethod method(CreateIndex node) {
+        Identifier name = node.method();
+        if (name == null || name.text().equals("btree")) {
+            return IndexMethod.BTREE;
+        }
+        IndexMethod method = Arrays.stream(IndexMethod.values())
+                .filter(known -> known.sqlName().equals(name.text()))
+                .findFirst()
+                .orElseThrow(() ->
+                        errorAt(name, ErrorCode.UNDEFINED_OBJECT, "access method \"" + name + "\" does not exist"));
+        if (node.keys().size() > InvertedKeys.MAX_COLUMNS) {
+            throw errorAt(
+                    node,
+                    ErrorCode.LIMIT_EXCEEDED,
+                    "cannot use more than " + InvertedKeys.MAX_COLUMNS + " columns in an index");
+        }
+        reject(name, "unique indexes", node.unique());
+        reject(
+                name,
+                "included columns",
+                !node.include().isEmpty() && method != IndexMethod.GIST && method != IndexMethod.SPGIST);
+        reject(
+                name,
+                "multicolumn indexes",
+                node.keys().size() > 1 && (method == IndexMethod.HASH || method == IndexMethod.SPGIST));
+        for (CreateIndex.Key key : node.keys()) {
+            reject(name, "ASC/DESC options", key.hasDirection());
+            reject(name, "NULLS FIRST/LAST options", key.item().nullOrder() != NullOrder.UNSPECIFIED);
+        }
+        return method;
+    }
+
+    private static void reject(Identifier method, String feature, boolean isUsed) {
+        if (isUsed) {
+            throw errorAt(
+                    method,
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "access method \"" + method + "\" does not support " + feature);
+        }
+    }
+
+    private List<IndexColumn> columns(CreateIndex node, IndexMethod method) {
         List<IndexColumn> columns = new ArrayList<>();
         Set<Object> seen = new HashSet<>();
-        for (SortItem key : node.keys()) {
-            IndexColumn column = column(key);
+        for (CreateIndex.Key key : node.keys()) {
+            IndexColumn column = column(key, method);
             String expression = column.expression();
-            if (!seen.add(expression == null ? column.ordinal() : expression)) {
+            if (!seen.add(Arrays.asList(column.ordinal(), expression, column.operatorClass()))) {
                 throw duplicate(
                         expression == null
                                 ? "column \""
                                         + table.columns().get(column.ordinal()).name() + "\""
                                 : "expression " + expression,
-                        key);
+                        key.item());
             }
             columns.add(column);
         }
@@ -93,17 +149,37 @@ final class IndexShapeBuilder {
     }
 
     /** Converts one key part. As in ORDER BY, nulls sort above all other values by default. */
-    private IndexColumn column(SortItem key) {
+    private IndexColumn column(CreateIndex.Key key, IndexMethod method) {
+        SortItem item = key.item();
         boolean nullsFirst =
-                key.nullOrder() == NullOrder.UNSPECIFIED ? key.descending() : key.nullOrder() == NullOrder.FIRST;
-        if (key.expression() instanceof ColumnReference reference) {
-            return new IndexColumn(ordinal(reference), key.descending(), nullsFirst);
+                item.nullOrder() == NullOrder.UNSPECIFIED ? item.descending() : item.nullOrder() == NullOrder.FIRST;
+        IndexColumn column;
+        List<SqlType> type = new ArrayList<>();
+        if (item.expression() instanceof ColumnReference reference) {
+            column = new IndexColumn(ordinal(reference), item.descending(), nullsFirst);
+            type.add(table.columns().get(column.ordinal()).type());
+        } else {
+            String sql = store(
+                    "index expression",
+                    item.expression(),
+                    binder -> type.add(binder.bind().expr().type()));
+            column = new IndexColumn(sql, item.descending(), nullsFirst);
         }
-        String sql = store(
-                "index expression",
-                key.expression(),
-                binder -> KeyPart.requireIndexable(binder.bind().expr().type()));
-        return new IndexColumn(sql, key.descending(), nullsFirst);
+        QualifiedName name = key.operatorClass();
+        if (type.get(0).isPseudoType() || (method == IndexMethod.BTREE && name == null)) {
+            KeyPart.requireIndexable(type.get(0));
+            return column;
+        }
+        OperatorClass found = operatorClass(method, name, type.get(0));
+        inverted |= !OperatorClasses.isOrdered(found);
+        List<String> parameters = IndexOptions.parameters(method.sqlName() + " " + found.name(), key.parameters());
+        return found.isDefault() && parameters.isEmpty() ? column : column.withOperatorClass(found.name(), parameters);
+    }
+
+    /** @param name the name of the class, or null for the default */
+    private OperatorClass operatorClass(IndexMethod method, @Nullable QualifiedName name, SqlType type) {
+        return OperatorClasses.find(
+                OperatorClasses.all(), method, name == null ? null : name.last().text(), type);
     }
 
     /** Checks an expression, compiles it into the shared cache, and returns its normalized text. */

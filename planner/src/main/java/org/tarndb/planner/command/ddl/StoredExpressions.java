@@ -16,6 +16,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.constraint.TriggerConditions;
+import org.tarndb.planner.function.builtin.OperatorClasses;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -25,7 +26,9 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.schema.SchemaEditor;
@@ -120,6 +123,32 @@ final class StoredExpressions {
             if (index.usesInExpression(ordinal)) {
                 validateIndex(changed, index.index(), columns.get(ordinal));
             }
+            if (!index.isTask() && index.usesColumn(ordinal)) {
+                validateClasses(changed, index);
+            }
+        }
+    }
+
+    /** Checks that the method of an index has a class for each new type, and that these need the same structure. */
+    private static void validateClasses(TableDef changed, IndexEntries index) {
+        IndexShape shape = index.index().shape();
+        boolean inverted = false;
+        for (int i = 0; i < shape.columns().size(); i++) {
+            IndexColumn part = shape.columns().get(i);
+            SqlType type = part.expression() == null
+                    ? changed.columns().get(part.ordinal()).type()
+                    : new RowExpressionService()
+                            .compile(changed, part.expression(), shape.routines())
+                            .type();
+            if (shape.method() != IndexMethod.BTREE || part.operatorClass() != null) {
+                inverted |= !OperatorClasses.isOrdered(
+                        OperatorClasses.find(OperatorClasses.all(), shape.method(), part.operatorClass(), type));
+            }
+        }
+        if (inverted != shape.isInverted()) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED, "cannot convert index \"" + index + "\" to the new type")
+                    .withHint("Drop the index, alter the column, and recreate the index.");
         }
     }
 

@@ -33,7 +33,7 @@ public final class OperatorClasses {
 
     /** The {@linkplain #family families} that have a distance. */
     private static final String NUMERIC_FAMILIES =
-            "int2 int4 int8 oid float4 float8 numeric date time timetz timestamp timestamptz interval uuid inet";
+            "int2 int4 int8 oid float4 float8 numeric date time timetz timestamp timestamptz interval uuid inet macaddr macaddr8";
 
     private static final String SCALAR_FAMILIES = NUMERIC_FAMILIES + " text bpchar name bytea bit varbit";
 
@@ -53,6 +53,13 @@ public final class OperatorClasses {
     /** Returns the classes of {@code btree_gin}. */
     public static List<OperatorClass> scalars() {
         return SCALARS;
+    }
+
+    /** Returns the classes of {@code btree_gist}. */
+    public static List<OperatorClass> gistScalars() {
+        return words(SCALAR_FAMILIES + " bool enum")
+                .<OperatorClass>map(family -> new Ordered("gist_" + family + "_ops", Set.of(GIST), true, family))
+                .toList();
     }
 
     /**
@@ -102,7 +109,7 @@ public final class OperatorClasses {
             case 'E' -> "enum";
             case 'I' -> "inet";
             case 'P' -> "record";
-            case 'R' -> "range";
+            case 'R' -> type.shortName().contains("multi") ? "multirange" : "range";
             default ->
                 type.equals(SqlType.OID)
                         ? "oid"
@@ -119,7 +126,7 @@ public final class OperatorClasses {
     private static List<OperatorClass> ordered() {
         List<OperatorClass> classes = new ArrayList<>();
         Set<IndexMethod> trees = Set.of(BTREE, HASH);
-        words(SCALAR_FAMILIES + " bool enum array record range jsonb tsvector tsquery")
+        words(SCALAR_FAMILIES + " bool enum array record range multirange jsonb tsvector tsquery")
                 .forEach(family -> classes.add(new Ordered(family + "_ops", trees, true, family)));
         // Strings compare by code point, so a pattern class has the same order.
         words("text bpchar citext")
@@ -127,6 +134,7 @@ public final class OperatorClasses {
         words("varchar_ops varchar_pattern_ops").forEach(name -> classes.add(new Ordered(name, trees, false, "text")));
         classes.add(new Ordered("cidr_ops", trees, false, "inet"));
         classes.add(new Ordered("range_ops", Set.of(GIST, SPGIST), true, "range"));
+        classes.add(new Ordered("multirange_ops", Set.of(GIST), true, "multirange"));
         classes.add(new Ordered("inet_ops", Set.of(GIST), false, "inet"));
         classes.add(new Ordered("tsquery_ops", Set.of(GIST), true, "tsquery"));
         words("inet text").forEach(family -> classes.add(new Ordered(family + "_ops", Set.of(SPGIST), true, family)));

@@ -70,9 +70,7 @@ public final class TableTerms {
             String expression = index.columns().get(part).expression();
             partTerms[part] = expression == null
                     ? index.columns().get(part).ordinal()
-                    : register(
-                            binder.apply(expression),
-                            table.indexCodec(index).part(part).type());
+                    : register(binder.apply(expression), table.entries(index).type(part));
         }
         termsByIndex.put(index.id(), partTerms);
         String sql = index.shape().predicate();

@@ -15,6 +15,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.aggregate.Aggregate;
+import org.tarndb.planner.exec.scan.InvertedScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.setop.UnionAll;
 import org.tarndb.planner.exec.sort.Limit;
@@ -131,7 +132,9 @@ public final class PlanGuards {
                 return false;
             }
         }
-        return plan.estimatedRows() <= FEW_ROWS && plan.inputs().stream().allMatch(input -> readsFewRows(input, own));
+        return !(plan instanceof InvertedScan)
+                && plan.estimatedRows() <= FEW_ROWS
+                && plan.inputs().stream().allMatch(input -> readsFewRows(input, own));
     }
 
     /** Returns whether no other plan could read fewer rows, or read them much faster, whatever the tables hold. */

@@ -23,6 +23,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.optimizer.predicate.InvertedAccess;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -58,6 +59,13 @@ final class Selectivity {
                 Comparator.comparing((KeyAccess access) -> !access.isUniqueLookup())
                         .thenComparingInt(access -> access.unused().size()));
         if (best.unused().size() == conjuncts.size()) {
+            InvertedAccess inverted = statistics.invertedSearch(table, conjuncts);
+            if (inverted != null) {
+                double found = Math.min(1, statistics.rows(table, inverted) / Math.max(1, statistics.rows(table)));
+                return inverted.unused().isEmpty()
+                        ? found
+                        : found * ofScan(scan, table, Rexes.toRex(Logical.and(inverted.unused())));
+            }
             double product = 1;
             double measured = 1;
             for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {

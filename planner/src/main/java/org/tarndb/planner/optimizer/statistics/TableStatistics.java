@@ -17,8 +17,12 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.scan.InvertedCondition;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
@@ -27,10 +31,12 @@ import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
+import org.tarndb.planner.optimizer.predicate.InvertedAccess;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.LargeValue;
@@ -54,6 +60,9 @@ public final class TableStatistics {
 
     /** Up to this size, any plan is fast enough, so counts are not guarded. */
     private static final int SMALL_TABLE_ROWS = 256;
+
+    /** The part of a table that a search of an inverted index for unknown values is assumed to find. */
+    private static final double UNKNOWN_KEY_FRACTION = 0.002;
 
     /** The relative change of a count at which a sample is taken again. */
     private static final double MAX_DRIFT = 0.125;
@@ -125,7 +134,9 @@ public final class TableStatistics {
         KeyAccess primary = conditions.access(table, null);
         List<KeyAccess> all = new ArrayList<>(List.of(primary));
         for (IndexDef index : primary.isUniqueLookup() ? List.<IndexDef>of() : table.indexes()) {
-            List<Expr> predicate = index.isActive() ? terms(table).predicate(index) : null;
+            List<Expr> predicate = index.isActive() && !index.shape().isInverted()
+                    ? terms(table).predicate(index)
+                    : null;
             if (predicate != null && (predicate.isEmpty() || implies(table, conjuncts, predicate))) {
                 KeyAccess access = conditions.access(table, index);
                 access = access.without(access.residual().stream()
@@ -138,6 +149,44 @@ public final class TableStatistics {
             }
         }
         return all;
+    }
+
+    /** Returns the search of the inverted indexes that the conditions allow, or null. */
+    public @Nullable InvertedAccess invertedSearch(TableDef table, List<Expr> conjuncts) {
+        if (!table.hasInvertedIndex()) {
+            return null;
+        }
+        List<IndexEntries> usable = new ArrayList<>();
+        for (IndexDef index : table.indexes()) {
+            List<Expr> predicate = index.isActive() && index.shape().isInverted()
+                    ? terms(table).predicate(index)
+                    : null;
+            if (predicate != null && (predicate.isEmpty() || implies(table, conjuncts, predicate))) {
+                usable.add(predicate.isEmpty() ? usable.size() : 0, table.entries(index));
+            }
+        }
+        return InvertedAccess.of(conjuncts, conjunct -> matchExpressions(conjunct, terms(table)), usable, terms(table));
+    }
+
+    /** Estimates the number of rows that a search of inverted indexes finds. */
+    public double rows(TableDef table, InvertedAccess access) {
+        InvertedCondition condition = access.condition();
+        DoubleSupplier guess = () -> UNKNOWN_KEY_FRACTION * rows(table);
+        // Functions such as to_tsquery read a setting, which is as safe as reading a parameter.
+        boolean observable = condition
+                .terms()
+                .flatMap(term -> term.arguments().stream())
+                .map(CompiledExpr::source)
+                .noneMatch(value -> InvertedCondition.runsStatements(value)
+                        || Exprs.contains(
+                                value, node -> node instanceof CorrelationRef || node instanceof DomainCheck));
+        return observable
+                ? observe(
+                        table,
+                        List.of(table, access.used()),
+                        (view, values) -> condition.resolve(values).estimate(view),
+                        guess)
+                : guess.getAsDouble();
     }
 
     /** Replaces a call such as {@code data ->> ?} with the indexed expression that it equals for the current values. */
