@@ -62,6 +62,7 @@ class RandomDdlTest {
             CREATE VIEW $s.$n AS SELECT 'x'::$e AS $n, nextval('$q') AS $n
             CREATE VIEW $s.$n AS SELECT 1 AS $n FROM $r WHERE $c IS NOT NULL
             CREATE INDEX $n ON $t ($c)
+            CREATE INDEX $n ON $t USING gin ((ARRAY[$c])) WITH (fastupdate = off)
             CREATE UNIQUE INDEX $n ON $t ($c) INCLUDE ($c)
             CREATE INDEX $n ON $t (($c IS NULL)) WHERE $c IS NOT NULL
             CREATE DOMAIN $s.$n AS int CHECK (VALUE IS NULL OR '1'::$d IS NULL OR currval('$q') > 0)

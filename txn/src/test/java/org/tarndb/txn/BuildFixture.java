@@ -315,6 +315,9 @@ final class BuildFixture implements AutoCloseable {
     static void checkIndexScans(ReadView view) {
         for (TableDef table : view.catalog().tables()) {
             for (IndexDef index : table.indexes()) {
+                if (index.shape().isInverted()) {
+                    continue; // It has no order, and CHECK TABLE compares its entries.
+                }
                 if (index.isActive() && index.shape().isComputed()) {
                     assertEquals(
                             computedOrder(view.table(table), index),

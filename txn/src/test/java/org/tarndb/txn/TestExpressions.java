@@ -1,8 +1,11 @@
 package org.tarndb.txn;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +17,9 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.IndexMethod;
+import org.tarndb.storage.index.KeyQuery;
+import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -36,6 +42,38 @@ public final class TestExpressions implements RowExpressionCompiler {
                         .findFirst()
                         .orElseThrow())
                 : Long.parseLong(sql);
+    }
+
+    /** Returns a class whose keys are the positions of the bits that are set in an integer. */
+    @Override
+    public OperatorClass operatorClass(IndexMethod method, @Nullable String name, SqlType columnType) {
+        return new OperatorClass() {
+            @Override
+            public String name() {
+                return "bit_ops";
+            }
+
+            @Override
+            public boolean accepts(SqlType type) {
+                return true;
+            }
+
+            @Override
+            public void keys(SqlType type, Object value, Consumer<byte[]> keys) {
+                BitSet.valueOf(new long[] {(Long) value}).stream().forEach(bit -> keys.accept(new byte[] {(byte) bit}));
+            }
+
+            @Override
+            public boolean supports(OperatorClass.Operator operator) {
+                return false;
+            }
+
+            @Override
+            public KeyQuery query(
+                    OperatorClass.Operator operator, List<Object> arguments, UnaryOperator<String> settings) {
+                return KeyQuery.ALL;
+            }
+        };
     }
 
     /** An expression that evaluates to a Long, a Boolean or null. */

@@ -24,6 +24,7 @@ import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -41,12 +42,14 @@ class UncomputableKeysTest {
     private enum Kind {
         KEY,
         UNIQUE_KEY,
+        INVERTED_KEY,
         PREDICATE;
 
         IndexSpec spec() {
             IndexShape shape = this == PREDICATE
                     ? new IndexShape(List.of(new IndexColumn(1, false, false)), false).withPredicate("10 / B > 0")
                     : new IndexShape(List.of(new IndexColumn("10 / B", false, false)), this == UNIQUE_KEY);
+            shape = this == INVERTED_KEY ? shape.withMethod(IndexMethod.GIN, true, List.of()) : shape;
             return new IndexSpec(BuildFixture.INDEX.name(), shape, false, Collections.emptySortedMap());
         }
     }

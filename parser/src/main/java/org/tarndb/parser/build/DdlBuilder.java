@@ -398,10 +398,12 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.ASC() != null || context.DESC() != null,
                 context.operatorClass == null
                         ? null
-                        : new QualifiedName(Stream.concat(
-                                        Stream.ofNullable(builders.names.optional(context.schema)),
-                                        Stream.of(builders.names.identifier(context.operatorClass)))
-                                .toList(), source.position(context.operatorClass)),
+                        : new QualifiedName(
+                                Stream.concat(
+                                                Stream.ofNullable(builders.names.optional(context.schema)),
+                                                Stream.of(builders.names.identifier(context.operatorClass)))
+                                        .toList(),
+                                source.position(context.operatorClass)),
                 builders.statements.options(context.optionList()));
     }
 

@@ -137,7 +137,7 @@ class BuildControlTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "ONLINE WITH (speed = 1); 42704; 1:38",
+                "ONLINE WITH (speed = 1); 22023; 1:38",
                 "ONLINE WITH (max_rows_per_second = 0); 22023; 1:38",
                 "ONLINE WITH (max_rows_per_second = -5); 22023; 1:38",
                 "ONLINE WITH (max_rows_per_second = 'abc'); 22023; 1:38",

@@ -54,6 +54,11 @@ class IndexKindsModelTest {
                     null),
             new Kind("i5", "CREATE INDEX i5 ON a (id) WHERE 6 / (n + 2) > 1 OR status = 'done'", null, "n = -2"),
             new Kind(
+                    "i7",
+                    "CREATE INDEX i7 ON a USING gin ((ARRAY[name, status]), (ARRAY[n, 9 / (n + 3)])) WHERE id > 3",
+                    null,
+                    "n = -3 AND id > 3"),
+            new Kind(
                     "i6",
                     "CREATE UNIQUE INDEX i6 ON a (id + 0, COALESCE(name, '')) INCLUDE (n)",
                     "GROUP BY id + 0, COALESCE(name, '')",

@@ -41,6 +41,7 @@ class IndexKindsRecoveryTest {
         client.run("CREATE UNIQUE INDEX i ON t (LOWER(name) DESC, n) WHERE status = 'open'");
         client.run("CREATE INDEX j ON t (100 / n, CHAR_LENGTH(TRIM(name))) INCLUDE (status, n) ONLINE");
         client.run("CREATE INDEX k ON t (name NULLS FIRST) INCLUDE (n) WHERE n IS NOT NULL");
+        client.run("CREATE INDEX l ON t USING gin ((ARRAY[-id, n, n])) ONLINE");
     }
 
     private static void change(Client client, int firstId) {
@@ -71,7 +72,14 @@ class IndexKindsRecoveryTest {
 
     private static void verify(Client client, long rows) {
         assertEquals(
-                List.of("t=" + rows, "t_n_name_key=" + rows, "i=2", "j=" + rows, "k=" + (rows - 1)), counts(client));
+                List.of(
+                        "t=" + rows,
+                        "t_n_name_key=" + rows,
+                        "i=2",
+                        "j=" + rows,
+                        "k=" + (rows - 1),
+                        "l=" + (2 * rows - 1)),
+                counts(client));
         client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (99, NULL, 'x', NULL)");
         client.fails(ErrorCode.DIVISION_BY_ZERO, "INSERT INTO t VALUES (99, NULL, 'x', 0)");
     }

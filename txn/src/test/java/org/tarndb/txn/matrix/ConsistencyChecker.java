@@ -2,6 +2,7 @@ package org.tarndb.txn.matrix;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -14,12 +15,14 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.index.KeyQuery;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.matrix.ModelVersion.IndexState;
+import org.tarndb.txn.view.IndexSearch;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -162,7 +165,15 @@ final class ConsistencyChecker {
     }
 
     private static List<String> scan(TableView table, @Nullable IndexDef index) {
-        RowCursor cursor = index == null ? table.scan(KeyRange.all(), false) : table.scan(index, KeyRange.all(), false);
+        RowCursor cursor = index == null
+                ? table.scan(KeyRange.all(), false)
+                : index.shape().isInverted()
+                        ? table.search(
+                                IndexSearch.of(index, 0, KeyQuery.range(KeyRange.all())),
+                                false,
+                                keys -> fail("few keys need no sort"),
+                                () -> {})
+                        : table.scan(index, KeyRange.all(), false);
         List<String> rows = new ArrayList<>();
         while (cursor.next()) {
             rows.add(WriterDriver.decode(table.table(), cursor.row()).toString());

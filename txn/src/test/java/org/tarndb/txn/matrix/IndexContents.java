@@ -34,7 +34,7 @@ final class IndexContents {
         Set<String> entries = new TreeSet<>();
         for (Row row : rows) {
             if (covered.test(row) && kind.contains(row)) {
-                entries.add(kind.entry(row).toString());
+                kind.entries(row).forEach(entry -> entries.add(entry.toString()));
             }
         }
         return entries;
@@ -46,7 +46,8 @@ final class IndexContents {
         Cursor<byte[]> cursor = version.entries().cursor(KeyRange.all());
         while (cursor.next()) {
             List<Object> entry = new ArrayList<>();
-            Arrays.stream(codec.codec().decode(cursor.key())).forEach(value -> entry.add(String.valueOf(value)));
+            Arrays.stream(codec.codec().decode(cursor.key()))
+                    .forEach(value -> entry.add(value instanceof byte[] key ? key[1] : String.valueOf(value)));
             entry.add(String.valueOf(table.keyCodec().decode(codec.rowKey(cursor.key()))[0]));
             RowLayout included = codec.includedLayout();
             if (included != null) {

@@ -6,12 +6,14 @@ import static java.util.Comparator.nullsLast;
 import static java.util.Comparator.reverseOrder;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.txn.ddl.IndexSpec;
 
 /** The index definitions under test, each with the model's equivalent of its keys and ordering. */
@@ -38,7 +40,11 @@ enum KeyKind {
     /** An index on {@code (B + 1)}. */
     EXPRESSION(new IndexShape(List.of(new IndexColumn("B + 1", false, false)), false), nullsLast(naturalOrder())),
     /** An index on {@code (B) WHERE B > 45}, which rows enter and leave as they are updated. */
-    PARTIAL(new IndexShape(List.of(column(1, false, false)), false).withPredicate("B > 45"), nullsLast(naturalOrder()));
+    PARTIAL(new IndexShape(List.of(column(1, false, false)), false).withPredicate("B > 45"), nullsLast(naturalOrder())),
+    /** An inverted index with a key for each bit of B. A search returns its rows in the order of A. */
+    INVERTED(
+            new IndexShape(List.of(column(1, false, false)), false).withMethod(IndexMethod.GIN, true, List.of()),
+            (a, b) -> 0);
 
     private static final long PARTIAL_ABOVE = 45;
 
@@ -55,15 +61,25 @@ enum KeyKind {
     }
 
     IndexSpec spec(String name, boolean unique) {
-        IndexShape fullShape = new IndexShape(shape.columns(), unique)
+        IndexShape fullShape = new IndexShape(shape.columns(), unique && this != INVERTED)
+                .withMethod(shape.method(), shape.isInverted(), List.of())
                 .withIncluded(shape.included())
                 .withNullsDistinct(shape.nullsDistinct())
                 .withPredicate(shape.predicate());
         return new IndexSpec(name, fullShape, false, new TreeMap<>());
     }
 
+    /** Returns the expected entries of a row that the index contains. */
+    List<List<Object>> entries(Row row) {
+        return this != INVERTED
+                ? List.of(entry(row))
+                : BitSet.valueOf(new long[] {row.b}).stream()
+                        .mapToObj(bit -> List.<Object>of(bit, row.a))
+                        .toList();
+    }
+
     /** Returns the row's expected entry: the index key, the primary key and the included columns. */
-    List<Object> entry(Row row) {
+    private List<Object> entry(Row row) {
         List<Object> entry = new ArrayList<>();
         for (IndexColumn column : shape.columns()) {
             Object value = column.isExpression()
@@ -78,8 +94,11 @@ enum KeyKind {
         return entry;
     }
 
-    /** Returns whether the row satisfies the index predicate. */
+    /** Returns whether the row has any entry. */
     boolean contains(Row row) {
+        if (this == INVERTED) {
+            return row.b != null && row.b != 0;
+        }
         return shape.predicate() == null || (row.b != null && row.b > PARTIAL_ABOVE);
     }
 
@@ -94,7 +113,7 @@ enum KeyKind {
     /** Returns the key that a unique index constrains, or null if the row is exempt. */
     @Nullable
     Object uniqueKey(Row row) {
-        if (!contains(row)) {
+        if (!contains(row) || this == INVERTED) {
             return null;
         }
         return row.b == null && !shape.nullsDistinct() ? "NULL" : row.b;

@@ -11,6 +11,10 @@ import java.util.List;
 record TableSetup(List<Long> rows, KeyKind kind, boolean unique, long stepRows) {
     static final long WHOLE_TABLE = Long.MAX_VALUE;
 
+    TableSetup {
+        unique &= kind != KeyKind.INVERTED;
+    }
+
     @Override
     public String toString() {
         return rows + ", " + kind + (unique ? " unique" : "") + ", steps of "
