@@ -43,6 +43,7 @@ INSERT INTO all_types VALUES (
     'infinity', '1890-10-27 02:30:00.000001+02', '-1 month 2 days -00:00:00.5', '0b5e0f6e-0000-0000-0000-000000000000',
     '{"b":  1, "b": "\n"}', '{"a": [1.0, null]}', '{"", NULL, "NULL", "a,\"\\"}', '{mid, "it''s high"}');
 INSERT INTO all_types (t, f) VALUES ('', 'NaN'), ('\N', '-Infinity'), ('\.', '-0'), (NULL, NULL), (NULL, NULL);
+INSERT INTO all_types (n, a) VALUES ('NaN', '{{a},{NULL}}'), ('-Infinity', '[0:1]={a,b}');
 CREATE TABLE one_column (t text);
 INSERT INTO one_column VALUES (''), ('\.'), (NULL);
 

@@ -43,15 +43,6 @@ ALTER TABLE t ADD extra int, ADD CHECK (id >= 0) ONLINE;
 SELECT * FROM u;
 --> 1|(1,1,3)|(1,"(1,1,)",,)
 
--- Arrays start at subscript 1 and have one dimension.
-UPDATE t SET a[2] = 1;
---> ERROR 0A000
-UPDATE t SET a[1] = 1, a[0] = 1;
---> ERROR 0A000
-UPDATE t SET a[2:3] = '{1,2}';
---> ERROR 0A000
-UPDATE t SET a[1][1] = 1;
---> ERROR 0A000
 SELECT p *= p FROM t;
 --> ERROR 0A000
 

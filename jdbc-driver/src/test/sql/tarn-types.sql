@@ -6,11 +6,12 @@ INSERT INTO aliases (h) VALUES ('\x010203');
 --> ERROR 22001
 
 -- Unsupported types and values
-SELECT '{{1}}'::int[];
+CREATE DOMAIN list AS int[];
+SELECT ARRAY['{1}'::list];
 --> ERROR 0A000
-SELECT '[0:0]={1}'::int[];
+SELECT ARRAY(SELECT '{1}'::list);
 --> ERROR 0A000
-SELECT 'NaN'::numeric;
+SELECT '{}'::list[];
 --> ERROR 0A000
 SELECT 1::numeric(2, -1);
 --> ERROR 0A000

@@ -103,7 +103,11 @@ rowConstructor
     ;
 
 arrayConstructor
-    : ARRAY (LBRACKET expressionList? RBRACKET | subquery)
+    : ARRAY (arrayItems | subquery)
+    ;
+
+arrayItems
+    : LBRACKET (expressionList | arrayItems (COMMA arrayItems)*)? RBRACKET
     ;
 
 nextValue

@@ -113,6 +113,38 @@ class PostgresTypesTest {
     }
 
     @Test
+    void mapsDimensionsToNestedArrays() throws SQLException {
+        int[][] matrix = {{1, 2}, {3, 4}, {5, 6}};
+        ResultSet rows = store("a", matrix);
+        assertEquals("{{1,2},{3,4},{5,6}}", rows.getString(1));
+        assertArrayEquals(matrix, rows.getObject(1, int[][].class));
+        assertArrayEquals(
+                new Integer[][] {{3, 4}}, (Integer[][]) rows.getArray(1).getArray(2, 1));
+        ResultSet items = rows.getArray(1).getResultSet(3, 1);
+        assertTrue(items.next());
+        assertArrayEquals(new Integer[] {5, 6}, (Integer[]) items.getArray(2).getArray());
+        assertState("22018", () -> rows.getObject(1, int[].class));
+        Array created = connection.createArrayOf("int4", new String[][] {{null}, {"7"}});
+        assertEquals("{{NULL},{7}}", store("a", created).getString(1));
+        Array shifted = store("a", "[0:1]={8,9}").getArray(1);
+        assertArrayEquals(new Integer[] {8, 9}, (Integer[]) shifted.getArray());
+        assertEquals("[0:1]={8,9}", store("a", shifted).getString(1));
+    }
+
+    @Test
+    void readsNonFiniteNumericsAsDoubles() throws SQLException {
+        run(connection, "ALTER TABLE t ADD n numeric");
+        for (double value : new double[] {Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY}) {
+            ResultSet rows = store("n", value);
+            assertEquals(value, rows.getObject(1));
+            assertEquals(value, rows.getDouble(1));
+            assertEquals(Double.toString(value), rows.getString(1));
+            assertState("22003", () -> rows.getBigDecimal(1));
+            assertState("22003", () -> rows.getLong(1));
+        }
+    }
+
+    @Test
     void convertsStringsToJsonAndEnums() throws SQLException {
         assertEquals("{\"a\": 1}", store("j", "{\"a\":1}").getObject(1));
         assertEquals("FRIDAY", store("e", DayOfWeek.FRIDAY).getObject(1));

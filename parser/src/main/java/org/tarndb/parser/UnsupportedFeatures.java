@@ -70,7 +70,6 @@ final class UnsupportedFeatures {
             new Feature("IS (?:NOT )?(JSON|DOCUMENT)( \\S+)?", "IS $1"),
             new Feature("(JSON_(?:ARRAY|ARRAYAGG|EXISTS|OBJECT|OBJECTAGG|QUERY|SERIALIZE|TABLE|VALUE)) \\( .*", "$1"),
             new Feature("(XML[A-Z]+) \\( .*", "$1"),
-            new Feature("ARRAY \\[ \\[", "a multidimensional array"),
             new Feature("(FOR READ ONLY|AND (?:NO )?CHAIN)", "$1"),
             new Feature(
                     "(ONLY|WRITE|SERIALIZABLE|TRANSACTION) (, )?(NOT )?DEFERRABLE", "DEFERRABLE as a transaction mode"),

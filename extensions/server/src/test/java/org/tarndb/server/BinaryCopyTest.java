@@ -50,6 +50,22 @@ class BinaryCopyTest {
         }
     }
 
+    @Test
+    void copiesArrayBoundsAndNonFiniteNumerics() throws Exception {
+        // PostgreSQL's array_send for the value below
+        String array = "0000000200000001000006a4000000020000000000000002ffffffff"
+                + "0000000800000000c00000000000000800000000d00000200000000800000000f0000020ffffffff";
+        String data = HEADER + "000100000044" + array + "ffff";
+        try (TestServer server = new TestServer();
+                Connection connection = server.connect("")) {
+            CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+            server.run("CREATE TABLE t (a numeric[])");
+            load(copy, data);
+            assertEquals("[0:1][-1:0]={{NaN,Infinity},{-Infinity,NULL}}", server.run("TABLE t"));
+            assertEquals(data, export(copy));
+        }
+    }
+
     private static long load(CopyManager copy, String hex) throws Exception {
         return copy.copyIn(
                 "COPY t FROM STDIN (FORMAT binary)",

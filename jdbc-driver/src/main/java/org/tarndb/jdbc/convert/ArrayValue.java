@@ -19,11 +19,12 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** A JDBC array whose elements are in memory. */
+/** A JDBC array whose elements are in memory. Indexes select items of the first dimension, and always start at 1. */
 public final class ArrayValue implements Array {
     /** The services of the connection that owns an array or a result. */
     public interface Owner {
@@ -59,31 +60,46 @@ public final class ArrayValue implements Array {
     }
 
     SqlValue toValue() throws SQLException {
-        return new SqlValue(type, slice(1, elements.size()));
+        checkNotFreed();
+        return new SqlValue(type, elements);
     }
 
-    private List<@Nullable Object> slice(long index, int count) throws SQLException {
+    private void checkNotFreed() throws SQLException {
         if (freed) {
             throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "array has been freed");
         }
-        if (index < 1 || index > elements.size() + 1L || count < 0) {
-            throw SqlErrors.of(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "cannot read " + count + " elements at index " + index + " of an array of length "
-                            + elements.size());
-        }
-        return elements.subList((int) index - 1, (int) Math.min(index - 1 + count, elements.size()));
     }
 
-    /** Converts elements to a Java array with a component class, which may be primitive. */
-    Object toJavaArray(Class<?> component, long index, int count) throws SQLException {
+    private List<@Nullable Object> slice(long index, int count) throws SQLException {
+        checkNotFreed();
+        List<@Nullable Object> items = ArrayShape.items(elements);
+        if (index < 1 || index > items.size() + 1L || count < 0) {
+            throw SqlErrors.of(
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    "cannot read " + count + " elements at index " + index + " of an array of length " + items.size());
+        }
+        return items.subList((int) index - 1, (int) Math.min(index - 1 + count, items.size()));
+    }
+
+    private SqlType itemType() {
+        return ArrayShape.of(elements).dimensions() > 1 ? type : type.element();
+    }
+
+    /** Converts this array to a Java array class with the same number of dimensions. */
+    Object toJavaArray(Class<?> arrayClass) throws SQLException {
+        return toJavaArray(arrayClass.getComponentType(), 1, elements.size());
+    }
+
+    /** Converts items to a Java array with a component class, which may be primitive. */
+    private Object toJavaArray(Class<?> component, long index, int count) throws SQLException {
         List<@Nullable Object> values = slice(index, count);
-        ColumnReader reader = ColumnReader.of(type.element(), owner);
+        SqlType itemType = itemType();
+        ColumnReader reader = ColumnReader.of(itemType, owner);
         Class<?> boxed = MethodType.methodType(component).wrap().returnType();
         Object array = newInstance(component, values.size());
         for (int i = 0; i < values.size(); i++) {
             if (values.get(i) != null) {
-                set(array, i, reader.readAs(boxed, ListRows.ofValue(type.element(), values.get(i)), 0));
+                set(array, i, reader.readAs(boxed, ListRows.ofValue(itemType, values.get(i)), 0));
             } else if (component.isPrimitive()) {
                 throw SqlErrors.of(ErrorCode.INVALID_CAST, "cannot convert a null array element to " + component);
             }
@@ -114,7 +130,11 @@ public final class ArrayValue implements Array {
     @Override
     public Object getArray(long index, int count) throws SQLException {
         TypeKind kind = type.element().kind();
-        return toJavaArray(kind == TypeKind.SMALLINT ? Short.class : JdbcTypes.javaClass(kind), index, count);
+        Class<?> component = kind == TypeKind.SMALLINT ? Short.class : JdbcTypes.javaClass(kind);
+        for (int i = 1; i < ArrayShape.of(elements).dimensions(); i++) {
+            component = component.arrayType();
+        }
+        return toJavaArray(component, index, count);
     }
 
     @Override
@@ -139,7 +159,7 @@ public final class ArrayValue implements Array {
             rows.add(new @Nullable Object[] {index + rows.size(), element});
         }
         return owner.newResultSet(new ListRows(
-                List.of(ResultColumn.of("INDEX", SqlType.INTEGER), ResultColumn.of("VALUE", type.element())), rows));
+                List.of(ResultColumn.of("INDEX", SqlType.INTEGER), ResultColumn.of("VALUE", itemType())), rows));
     }
 
     @Override

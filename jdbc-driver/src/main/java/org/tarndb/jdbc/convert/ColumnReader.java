@@ -48,6 +48,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Inet;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.NonFinite;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -177,7 +179,7 @@ public final class ColumnReader {
         return switch (kind) {
             case REAL, DOUBLE_PRECISION -> rows.getDouble(column);
             case BOOLEAN, SMALLINT, INTEGER, BIGINT -> (double) readLong(rows, column);
-            case DECIMAL -> readDecimal(rows, column).doubleValue();
+            case DECIMAL -> Numbers.toDouble(rows.getObject(column));
             case CHAR, VARCHAR, TEXT -> parse(rows, column, "double precision", Double::valueOf);
             default -> throw cannotConvert("double precision");
         };
@@ -185,7 +187,13 @@ public final class ColumnReader {
 
     public BigDecimal readDecimal(Rows rows, int column) throws SQLException {
         return switch (kind) {
-            case DECIMAL -> (BigDecimal) rows.getObject(column);
+            case DECIMAL -> {
+                Object value = rows.getObject(column);
+                if (value instanceof NonFinite) {
+                    throw outOfRange(value, "BigDecimal");
+                }
+                yield (BigDecimal) value;
+            }
             case BOOLEAN, SMALLINT, INTEGER, BIGINT -> BigDecimal.valueOf(readLong(rows, column));
             case REAL, DOUBLE_PRECISION -> {
                 double value = rows.getDouble(column);
@@ -315,7 +323,11 @@ public final class ColumnReader {
             case TIME -> readSqlTime(rows, column, null);
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> readSqlTimestamp(rows, column, null);
             case ARRAY -> readArray(rows, column);
-            case DECIMAL, CHAR, VARCHAR, TEXT, JSON, UUID, UNKNOWN -> rows.getObject(column);
+            case DECIMAL -> {
+                Object value = rows.getObject(column);
+                yield value instanceof NonFinite special ? (Object) special.toDouble() : value;
+            }
+            case CHAR, VARCHAR, TEXT, JSON, UUID, UNKNOWN -> rows.getObject(column);
             default -> readString(rows, column);
         };
     }
@@ -368,7 +380,7 @@ public final class ColumnReader {
                     .orElseThrow(() -> invalidSyntax(label, targetClass.getName(), null));
         }
         Object value = kind == TypeKind.ARRAY && targetClass.isArray()
-                ? readArray(rows, column).toJavaArray(targetClass.getComponentType(), 1, Integer.MAX_VALUE)
+                ? readArray(rows, column).toJavaArray(targetClass)
                 : Conversions.BY_CLASS
                         .getOrDefault(targetClass, ColumnReader::readObject)
                         .read(this, rows, column);

@@ -33,6 +33,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
@@ -40,10 +41,13 @@ import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayBuilder;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Inet;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -313,27 +317,52 @@ public final class JavaValues {
         if (!value.getClass().isArray()) {
             throw unknownClass(value);
         }
-        SqlType type = SqlType.TEXT;
-        for (int i = 0; i < getLength(value); i++) {
-            if (get(value, i) != null) {
-                type = infer(get(value, i)).type();
-                break;
-            }
-        }
+        SqlType type = Objects.requireNonNullElse(elementType(value, 1), SqlType.TEXT);
         return new SqlValue(SqlType.array(type), elements(value, type, ZoneId.systemDefault()));
     }
 
-    /** Converts the elements of a Java array of any component class. */
-    static List<@Nullable Object> elements(Object array, SqlType type, ZoneId zone) throws SQLException {
-        List<@Nullable Object> elements = new ArrayList<>();
-        for (int i = 0; i < getLength(array); i++) {
-            SqlValue element = infer(get(array, i));
-            if (element.type().kind() == TypeKind.ARRAY) {
-                throw SqlErrors.notSupported("a multidimensional array");
+    /** Returns the type of the first element at any depth that is not null, or null if there is none. */
+    private static @Nullable SqlType elementType(Object array, int depth) throws SQLException {
+        ArrayShape.checkDimensions(depth);
+        SqlType type = null;
+        for (int i = 0; type == null && i < getLength(array); i++) {
+            Object item = get(array, i);
+            if (item != null) {
+                type = isSubArray(item)
+                        ? elementType(item, depth + 1)
+                        : infer(item).type().baseType();
             }
-            elements.add(Casts.cast(element.value(), element.type(), type, zone));
         }
-        return elements;
+        return type;
+    }
+
+    private static boolean isSubArray(@Nullable Object item) {
+        return item != null && item.getClass().isArray() && !(item instanceof byte[] || item instanceof char[]);
+    }
+
+    /** Converts a Java array of any component class. Nested arrays become further dimensions. */
+    static List<@Nullable Object> elements(Object array, SqlType type, ZoneId zone) throws SQLException {
+        return elements(array, type, zone, 1);
+    }
+
+    private static List<@Nullable Object> elements(Object array, SqlType type, ZoneId zone, int depth)
+            throws SQLException {
+        ArrayShape.checkDimensions(depth);
+        List<@Nullable Object> items = new ArrayList<>();
+        int subArrays = 0;
+        for (int i = 0; i < getLength(array); i++) {
+            Object item = get(array, i);
+            SqlValue value = isSubArray(item)
+                    ? new SqlValue(SqlType.array(type), elements(item, type, zone, depth + 1))
+                    : infer(item);
+            boolean nested = value.type().kind() == TypeKind.ARRAY;
+            subArrays += nested ? 1 : 0;
+            items.add(Casts.cast(value.value(), value.type(), nested ? SqlType.array(type) : type, zone));
+        }
+        if (subArrays > 0 && subArrays < items.size()) {
+            throw SqlErrors.of(ErrorCode.ARRAY_SUBSCRIPT_ERROR, "nested arrays must have matching dimensions");
+        }
+        return subArrays > 0 ? ArrayBuilder.stack(items, SqlType.array(type)) : items;
     }
 
     private static SQLException unknownClass(Object value) {
@@ -358,6 +387,9 @@ public final class JavaValues {
         SqlValue source = of(value instanceof Boolean && target.kind().isCharacter() ? value.toString() : value);
         if (target.kind() == SqlType.UNKNOWN.kind()) {
             return source;
+        }
+        if (target.kind() == TypeKind.DECIMAL && source.value() instanceof Double real && !Double.isFinite(real)) {
+            return new SqlValue(target, NonFinite.of(real));
         }
         return convert(ColumnReader.of(source.type()), ListRows.ofValue(source.type(), source.value()), target, scale);
     }

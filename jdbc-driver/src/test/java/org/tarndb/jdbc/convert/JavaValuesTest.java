@@ -122,7 +122,9 @@ class JavaValuesTest {
     @Test
     void rejectsUnrepresentableValues() {
         assertState("22018", new Object());
-        assertState("0A000", new int[][] {{1}});
+        assertState("2202E", new int[][] {{1}, {2, 3}});
+        assertState("2202E", new int[][] {{1}, null});
+        assertState("54000", new int[1][1][1][1][1][1][1]);
         assertState("22003", new BigDecimal("1E+999999999"));
         assertState("22008", LocalDateTime.MAX.minusDays(1));
         assertState("22008", Duration.ofSeconds(Long.MAX_VALUE));

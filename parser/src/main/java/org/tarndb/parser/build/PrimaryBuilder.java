@@ -56,23 +56,20 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
                     : subscript(
                             result,
                             (SubscriptContext) context.getChild(i),
-                            context.getChild(i - 1) instanceof SubscriptContext,
-                            context.getChild(i + 1) instanceof SubscriptContext);
+                            context.getChild(i - 1) instanceof SubscriptContext);
         }
         return result;
     }
 
-    private Expression subscript(Expression operand, SubscriptContext context, boolean chained, boolean continued) {
+    private Expression subscript(Expression operand, SubscriptContext context, boolean chained) {
         if (context.COLON() == null) {
             return new Subscript(operand, builders.expressions.expression(context.lower), chained, operand.position());
-        }
-        if (chained || continued) {
-            throw source.unsupported(context, "a multidimensional array slice");
         }
         return new Slice(
                 operand,
                 builders.expressions.optional(context.lower),
                 builders.expressions.optional(context.upper),
+                chained,
                 operand.position());
     }
 
@@ -154,7 +151,17 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
     public Expression visitArrayConstructor(TarnParser.ArrayConstructorContext context) {
         return context.subquery() != null
                 ? new ArraySubquery(builders.queries.subquery(context.subquery()), source.position(context))
-                : new ArrayConstructor(builders.expressions.list(context.expressionList()), source.position(context));
+                : array(context.arrayItems(), source.position(context));
+    }
+
+    private Expression array(TarnParser.ArrayItemsContext context, Position position) {
+        return new ArrayConstructor(
+                context.arrayItems().isEmpty()
+                        ? builders.expressions.list(context.expressionList())
+                        : context.arrayItems().stream()
+                                .map(items -> array(items, source.position(items)))
+                                .toList(),
+                position);
     }
 
     @Override

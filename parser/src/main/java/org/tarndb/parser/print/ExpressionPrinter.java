@@ -289,7 +289,7 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitSlice(Slice node) {
-        return subscripted(node.operand())
+        return (node.chained() ? out.expression(node.operand()) : subscripted(node.operand()))
                 .add("[")
                 .clause("", node.lower())
                 .add(":")

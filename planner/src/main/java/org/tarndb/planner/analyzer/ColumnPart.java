@@ -11,12 +11,14 @@ import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.PartAssignment;
 import org.tarndb.planner.expr.PartAssignment.Kind;
 import org.tarndb.planner.expr.PartAssignment.Step;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -35,15 +37,18 @@ public final class ColumnPart {
         this.context = context;
         this.label = column.name();
         this.part = column;
-        for (Expression step : path) {
+        for (int next = 0; next < path.size(); ) {
+            Expression step = path.get(next++);
             if (step instanceof FieldSelection selection) {
                 addField(selection);
-            } else if (isInArray()) {
-                throw StatementErrors.unsupported("assignment to a multidimensional array", step);
             } else if (part.type().kind() == TypeKind.ARRAY) {
-                addArraySubscript(step);
+                int first = next - 1;
+                while (next < path.size() && !(path.get(next) instanceof FieldSelection)) {
+                    next++;
+                }
+                addArraySubscripts(path.subList(first, next));
             } else if (part.type().kind() == TypeKind.JSONB && step instanceof Subscript subscript) {
-                add(Kind.JSON_ITEM, jsonSubscript(subscript.index()), -1, part.withDomain(null));
+                add(Kind.JSON_ITEM, List.of(jsonSubscript(subscript.index())), part.withDomain(null));
             } else {
                 throw errorAt(
                         step,
@@ -51,11 +56,6 @@ public final class ColumnPart {
                         "cannot " + (step instanceof Slice ? "slice" : "subscript") + " type " + part.type());
             }
         }
-    }
-
-    private boolean isInArray() {
-        Kind last = steps.isEmpty() ? null : steps.get(steps.size() - 1).kind();
-        return last == Kind.ELEMENT || last == Kind.SLICE;
     }
 
     private void addField(FieldSelection node) {
@@ -75,18 +75,32 @@ public final class ColumnPart {
             throw errorAt(node, ErrorCode.UNDEFINED_COLUMN, problem + "type " + row + " has no such field");
         }
         context.references().addField(row, node.field().text());
-        add(Kind.FIELD, position, row.fields().size(), ColumnDef.of(row.fields().get(position)));
+        add(
+                Kind.FIELD,
+                List.of(position, row.fields().size()),
+                ColumnDef.of(row.fields().get(position)));
     }
 
-    private void addArraySubscript(Expression node) {
-        if (node instanceof Slice slice) {
-            ColumnDef array = part.withDomain(ExpressionDomains.element(part.domain(), true));
-            add(Kind.SLICE, arraySubscript(slice.lower()), arraySubscript(slice.upper()), array);
-        } else {
-            ColumnDef element =
-                    part.withType(part.type().element()).withDomain(ExpressionDomains.element(part.domain(), false));
-            add(Kind.ELEMENT, arraySubscript(((Subscript) node).index()), -1, element);
+    private void addArraySubscripts(List<Expression> nodes) {
+        ArrayShape.checkDimensions(nodes.size());
+        boolean sliced = nodes.stream().anyMatch(Slice.class::isInstance);
+        List<Integer> indexes = new ArrayList<>();
+        for (Expression node : nodes) {
+            if (node instanceof Slice slice) {
+                indexes.add(arraySubscript(slice.lower()));
+                indexes.add(arraySubscript(slice.upper()));
+            } else {
+                if (sliced) {
+                    indexes.add(add(new Literal(SqlType.INTEGER, 1L))); // Beside a slice, [n] means [1:n].
+                }
+                indexes.add(arraySubscript(((Subscript) node).index()));
+            }
         }
+        add(
+                sliced ? Kind.SLICE : Kind.ELEMENT,
+                indexes,
+                (sliced ? part : part.withType(part.type().element()))
+                        .withDomain(ExpressionDomains.element(part.domain(), sliced)));
     }
 
     private int arraySubscript(@Nullable Expression node) {
@@ -110,9 +124,9 @@ public final class ColumnPart {
         return subscripts.size() - 1;
     }
 
-    private void add(Kind kind, int first, int second, ColumnDef next) {
+    private void add(Kind kind, List<Integer> operands, ColumnDef next) {
         part = next;
-        steps.add(new Step(kind, first, second, next.type(), DomainBinder.checkDomain(next, context)));
+        steps.add(new Step(kind, operands, next.type(), DomainBinder.checkDomain(next, context)));
     }
 
     /** Returns the name and the declared type of the part, as the target for binding the assigned value. */

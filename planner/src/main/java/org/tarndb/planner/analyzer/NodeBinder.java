@@ -67,6 +67,7 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
@@ -208,17 +209,31 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     private Expr cast(Cast node, SqlType type) {
         if (node.operand() instanceof ArrayConstructor array && type.kind() == TypeKind.ARRAY) {
-            List<Expr> elements = array.values().stream()
-                    .map(value -> binder.bindFor(value, type.element()))
-                    .map(element -> element.type().kind() == TypeKind.ARRAY ? element : cast(element, type.element()))
-                    .toList();
-            return elements.isEmpty() ? new Literal(type, List.of()) : cast(context.call("array", elements), type);
+            return cast(array, type);
         }
         Expr operand = binder.bindFor(node.operand(), type);
         if (operand.type().kind().isInteger() && node.type().builtinName().equals("char")) {
             throw StatementErrors.unsupported("casting an integer to \"char\"", node);
         }
         return cast(operand, type);
+    }
+
+    /** Binds an array constructor by casting each element, which thus need not have a common type. */
+    private Expr cast(ArrayConstructor array, SqlType type) {
+        List<Expr> items = array.values().stream()
+                .map(value -> value instanceof ArrayConstructor inner
+                        ? cast(inner, type)
+                        : binder.bindFor(value, type.element()))
+                .toList();
+        SqlType itemType =
+                items.stream().anyMatch(item -> item.type().kind() == TypeKind.ARRAY) ? type : type.element();
+        return items.isEmpty()
+                ? new Literal(type, List.of())
+                : cast(
+                        context.call(
+                                "array",
+                                items.stream().map(item -> cast(item, itemType)).toList()),
+                        type);
     }
 
     private Expr cast(Expr operand, SqlType type) {
@@ -514,6 +529,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     @Override
     public Expr visitArraySubquery(ArraySubquery node) {
         Scope.BoundSubquery subquery = binder.singleColumnSubquery(node.query(), node);
+        rejectArrayDomain(subquery.columns().get(0).domain(), node);
         return domains.set(
                 node, ExpressionDomains.element(subquery.columns().get(0).domain(), true), subquery.array());
     }
@@ -524,42 +540,63 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             throw errorAt(node, ErrorCode.INDETERMINATE_DATATYPE, "cannot determine type of empty array")
                     .withHint("Cast it to the desired type, as in ARRAY[]::integer[].");
         }
-        return withDomain(
-                node,
-                "array",
-                node.values(),
-                context.call("array", coercer.unify("ARRAY", binder.bindOperands(node.values()))));
+        List<Expr> items = coercer.unify("ARRAY", binder.bindOperands(node.values()));
+        rejectArrayDomain(ExpressionDomains.common(node.values().stream().map(domains::of)), node);
+        return withDomain(node, "array", node.values(), context.call("array", items));
+    }
+
+    /** Rejects items that PostgreSQL would keep as elements of their own, instead of adding a dimension. */
+    private static void rejectArrayDomain(DomainDef.@Nullable Use domain, Expression node) {
+        if (domain != null && domain.definition().value().type().kind() == TypeKind.ARRAY) {
+            throw StatementErrors.unsupported("an array of a domain over an array type", node);
+        }
     }
 
     @Override
     public Expr visitSubscript(Subscript node) {
-        List<Expression> indexes = new ArrayList<>(List.of(node.index()));
-        Subscript first = node;
-        while (first.chained()) {
-            first = (Subscript) first.operand();
-            indexes.add(0, first.index());
-        }
-        Expr operand = subscripted(first.operand());
-        if (operand.type().kind() == TypeKind.JSONB) {
-            for (Expression key : indexes) {
-                operand = context.call("[]", List.of(operand, binder.bindOperand(key)));
-            }
-            return operand;
-        }
-        List<Expr> bound = indexes.stream().map(index -> index(index, 0)).toList();
-        // An array has one dimension, so several subscripts select no element.
-        Expr index = bound.size() == 1 ? bound.get(0) : Literal.ofNull(SqlType.INTEGER);
-        return withDomain(node, "[]", List.of(first.operand()), context.call("[]", List.of(operand, index)));
+        return subscripts(node);
     }
 
     @Override
     public Expr visitSlice(Slice node) {
-        Expr array = subscripted(node.operand());
-        if (array.type().kind() != TypeKind.ARRAY) {
-            throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, "cannot slice type " + array.type());
+        return subscripts(node);
+    }
+
+    /** Binds adjacent subscripts and slices, which select one dimension each. */
+    private Expr subscripts(Expression last) {
+        List<Expression> steps = new ArrayList<>();
+        Expression base = last;
+        for (boolean chained = true; chained; ) {
+            steps.add(0, base);
+            chained = base instanceof Slice slice ? slice.chained() : ((Subscript) base).chained();
+            base = base instanceof Slice slice ? slice.operand() : ((Subscript) base).operand();
         }
-        List<Expr> operands = List.of(array, index(node.lower(), 0), index(node.upper(), Integer.MAX_VALUE));
-        return withDomain(node, "[:]", List.of(node.operand()), context.call("[:]", operands));
+        Expr operand = subscripted(base);
+        boolean sliced = steps.stream().anyMatch(Slice.class::isInstance);
+        if (operand.type().kind() == TypeKind.JSONB) {
+            if (sliced) {
+                throw errorAt(last, ErrorCode.DATATYPE_MISMATCH, "cannot slice type " + operand.type());
+            }
+            for (Expression step : steps) {
+                operand = context.call("[]", List.of(operand, binder.bindOperand(((Subscript) step).index())));
+            }
+            return operand;
+        }
+        ArrayShape.checkDimensions(steps.size());
+        List<Expr> operands = new ArrayList<>(List.of(operand));
+        for (Expression step : steps) {
+            if (step instanceof Slice slice) {
+                operands.add(index(slice.lower(), Integer.MIN_VALUE));
+                operands.add(index(slice.upper(), Integer.MAX_VALUE));
+            } else {
+                if (sliced) {
+                    operands.add(index(null, 1)); // Beside a slice, [n] means [1:n].
+                }
+                operands.add(index(((Subscript) step).index(), 0));
+            }
+        }
+        String function = sliced ? "[:]" : "[]";
+        return withDomain(last, function, List.of(base), context.call(function, operands));
     }
 
     private Expr subscripted(Expression node) {

@@ -113,7 +113,7 @@ public final class KeyTable {
     }
 
     private static boolean areEqual(SqlType type, @Nullable Object a, @Nullable Object b) {
-        return Objects.equals(a, b) || (a != null && b != null && type.compare(a, b) == 0);
+        return (!(a instanceof List) && Objects.equals(a, b)) || (a != null && b != null && type.compare(a, b) == 0);
     }
 
     private void grow() {

@@ -10,6 +10,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.TypeKind;
 
@@ -24,7 +25,10 @@ final class Arithmetic {
             case LONG -> new LongArithmetic(call);
             case DOUBLE -> new DoubleArithmetic(call);
             default -> {
-                ScalarFunction function = decimal((Intrinsic) call.function());
+                Intrinsic operator = (Intrinsic) call.function();
+                ScalarFunction finite = decimal(operator);
+                ScalarFunction function =
+                        a -> a.hasNonFinite() ? nonFinite(operator, a.value(0), a.value(1)) : finite.apply(a);
                 yield DecimalArithmetic.supports(call)
                         ? new DecimalArithmetic(call, function)
                         : new FunctionEvaluator(call, function);
@@ -39,6 +43,16 @@ final class Arithmetic {
             case MULTIPLY -> a -> Decimals.multiply(a.decimal(0), a.decimal(1));
             case DIVIDE -> a -> Decimals.divide(a.decimal(0), a.decimal(1));
             default -> a -> Decimals.remainder(a.decimal(0), a.decimal(1));
+        };
+    }
+
+    private static Object nonFinite(Intrinsic function, Object a, Object b) {
+        return switch (function) {
+            case ADD -> Decimals.add(a, b);
+            case SUBTRACT -> Decimals.ofStandIn(Decimals.standIn(a) - Decimals.standIn(b));
+            case MULTIPLY -> Decimals.ofStandIn(Decimals.standIn(a) * Decimals.standIn(b));
+            case DIVIDE -> Decimals.divideNonFinite(a, b);
+            default -> Decimals.divideNonFinite(a, b) instanceof NonFinite ? NonFinite.NAN : a;
         };
     }
 

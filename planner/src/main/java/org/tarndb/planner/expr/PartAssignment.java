@@ -3,6 +3,7 @@ package org.tarndb.planner.expr;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -16,8 +17,10 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Json;
+import org.tarndb.storage.type.PersistentList;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 
@@ -42,12 +45,12 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
     /**
      * One level of the path to the part.
      *
-     * @param first the position of a field, or the index of a subscript or lower bound among the subscripts; -1 if omitted
-     * @param second the number of fields in the row, or the index of an upper bound; -1 if omitted
+     * @param operands for a field, its position and the number of fields in the row; otherwise indexes into the
+     *     subscripts. A slice has two for each dimension, and -1 stands for an omitted bound.
      * @param type the type of the part
      * @param check an expression that checks the new part, as column 0, against its domain
      */
-    public record Step(Kind kind, int first, int second, SqlType type, Expr check) {}
+    public record Step(Kind kind, List<Integer> operands, SqlType type, Expr check) {}
 
     @Override
     public SqlType type() {
@@ -108,20 +111,20 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
             Step step = steps.get(level);
             if (step.kind == Kind.JSON_ITEM) {
                 // A new outermost container follows the type of the subscript, and any other follows its text.
-                boolean array = subscript(step.first) instanceof Long;
+                boolean array = subscript(step, 0) instanceof Long;
                 return item(old != null ? (Json) old : emptyContainer(array), level);
             }
-            List<@Nullable Object> parts = old == null ? new ArrayList<>() : new ArrayList<>(SqlType.elements(old));
-            if (step.kind == Kind.SLICE) {
-                return slice(parts, step, level);
+            if (step.kind == Kind.FIELD) {
+                int position = step.operands.get(0);
+                @Nullable
+                Object[] fields = old == null
+                        ? new @Nullable Object[step.operands.get(1)]
+                        : SqlType.elements(old).toArray();
+                fields[position] = part(fields[position], level);
+                return Arrays.asList(fields);
             }
-            long position = step.kind == Kind.FIELD ? step.first : (Long) subscript(step.first) - 1;
-            if (step.kind == Kind.ELEMENT) {
-                requireLowerBound(parts, position + 1);
-            }
-            extend(parts, step.kind == Kind.FIELD ? step.second : position + 1, null);
-            parts.set((int) position, part(parts.get((int) position), level));
-            return parts;
+            List<@Nullable Object> array = old == null ? List.of() : SqlType.elements(old);
+            return step.kind == Kind.SLICE ? slice(array, step, level) : element(array, step, level);
         }
 
         private @Nullable Object part(@Nullable Object old, int level) {
@@ -132,35 +135,43 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
                     .get(0);
         }
 
-        private Object subscript(int index) {
-            Object value = values[FIRST_SUBSCRIPT + index];
+        private Object subscript(Step step, int operand) {
+            Object value = values[FIRST_SUBSCRIPT + step.operands.get(operand)];
             if (value == null) {
                 throw new TarnException(ErrorCode.NULL_VALUE_NOT_ALLOWED, "subscript in assignment must not be null");
             }
             return value;
         }
 
+        private List<@Nullable Object> element(List<@Nullable Object> array, Step step, int level) {
+            long[] subscripts = new long[step.operands.size()];
+            Arrays.setAll(subscripts, i -> (Long) subscript(step, i));
+            int position = ArrayShape.of(array).position(subscripts);
+            Object element = part(position < 0 ? null : array.get(position), level);
+            return replace(array, subscripts, subscripts, Collections.singletonList(element), step.type);
+        }
+
         private List<@Nullable Object> slice(List<@Nullable Object> array, Step step, int level) {
-            long lower = step.first < 0 ? 1 : (Long) subscript(step.first);
-            long upper = step.second < 0 ? array.size() : (Long) subscript(step.second);
+            ArrayShape shape = ArrayShape.of(array);
+            long[] lower = new long[Math.max(step.operands.size() / 2, shape.dimensions())];
+            long[] upper = new long[lower.length];
+            for (int i = 0; i < lower.length; i++) {
+                lower[i] = bound(step, 2 * i, i < shape.dimensions() ? shape.lower(i) : 0);
+                upper[i] = bound(step, 2 * i + 1, i < shape.dimensions() ? shape.upper(i) : 0);
+            }
             Object source = part(null, level);
             if (source == null) {
                 return array;
-            } else if (array.isEmpty() && (step.first < 0 || step.second < 0)) {
+            } else if (array.isEmpty() && step.operands.contains(-1)) {
                 throw subscriptError("array slice subscript must provide both boundaries");
-            } else if (array.isEmpty() && lower == upper + 1) {
-                return array;
-            } else if (lower > upper) {
-                throw subscriptError("upper bound cannot be less than lower bound");
-            } else if (upper - lower >= SqlType.elements(source).size()) {
-                throw subscriptError("source array too small");
             }
-            requireLowerBound(array, lower);
-            extend(array, upper, null);
-            for (long i = lower; i <= upper; i++) {
-                array.set((int) i - 1, SqlType.elements(source).get((int) (i - lower)));
-            }
-            return array;
+            return replace(array, lower, upper, SqlType.elements(source), step.type.element());
+        }
+
+        private long bound(Step step, int operand, long omitted) {
+            return operand < step.operands.size() && step.operands.get(operand) >= 0
+                    ? (Long) subscript(step, operand)
+                    : omitted;
         }
 
         /** Returns the new value of a JSON item, creating the containers on the path that are missing. */
@@ -168,7 +179,7 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
             if (level == steps.size()) {
                 return assign(null, level) instanceof Json value ? value : Json.NULL;
             }
-            String key = subscript(steps.get(level).first).toString();
+            String key = subscript(steps.get(level), 0).toString();
             Long index = INTEGER.matcher(key).matches() ? Long.valueOf(key.strip()) : null;
             boolean isIndex = index != null && index == index.intValue();
             Json container = old != null ? old : emptyContainer(isIndex);
@@ -190,7 +201,8 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
                 throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "path element is out of range: " + key);
             }
             Json element = item(position < elements.size() ? elements.get((int) position) : null, level + 1);
-            extend(elements, position + 1, Json.NULL);
+            ResultSize.checkHeapBytes((position + 1) * Long.BYTES);
+            elements.addAll(Collections.nCopies((int) Math.max(0, position + 1 - elements.size()), Json.NULL));
             elements.set((int) position, element);
             return new Json.JsonArray(elements);
         }
@@ -200,19 +212,48 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
         return array ? new Json.JsonArray(List.of()) : Json.JsonObject.of(Map.of());
     }
 
-    private static <T> void extend(List<@Nullable T> list, long size, @Nullable T filler) {
-        ResultSize.checkHeapBytes(size * Long.BYTES);
-        list.addAll(Collections.nCopies((int) Math.max(0, size - list.size()), filler));
-    }
-
-    /** Rejects an assignment after which PostgreSQL's array would not start at subscript 1. */
-    private static void requireLowerBound(List<?> array, long subscript) {
-        if (subscript < 1 || (array.isEmpty() && subscript > 1)) {
-            throw new TarnException(
-                            ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "an array with a lower bound other than 1 is not supported")
-                    .withDetail("The assignment would make " + subscript + " the first subscript.");
+    /** Replaces the elements between inclusive bounds. Only an array of at most one dimension can grow. */
+    private static List<@Nullable Object> replace(
+            List<@Nullable Object> array, long[] lower, long[] upper, List<?> source, SqlType elementType) {
+        ArrayShape shape = ArrayShape.of(array);
+        if (!array.isEmpty() && lower.length != shape.dimensions()) {
+            throw subscriptError("wrong number of array subscripts");
         }
+        long[] lengths = new long[lower.length];
+        for (int i = 0; i < lower.length; i++) {
+            lengths[i] = upper[i] - lower[i] + 1;
+            if (lengths[i] <= 0 && !array.isEmpty()) {
+                throw subscriptError("upper bound cannot be less than lower bound");
+            } else if (shape.dimensions() > 1 && (lower[i] < shape.lower(i) || upper[i] > shape.upper(i))) {
+                throw subscriptError("array subscript out of range");
+            }
+        }
+        ArrayShape slice = ArrayShape.of(lengths, lower);
+        if (source.size() < slice.size()) {
+            throw subscriptError("source array too small");
+        } else if (array.isEmpty()) {
+            return slice.apply(new ArrayList<>(source.subList(0, slice.size())));
+        }
+        List<@Nullable Object> kept = array;
+        if (shape.dimensions() == 1) {
+            long first = Math.min(lower[0], shape.lower(0));
+            int added = (int) (shape.lower(0) - first);
+            shape = ArrayShape.startingAt(first, Math.max(upper[0], shape.upper(0)) - first + 1);
+            ResultSize.checkHeapBytes((long) shape.size() * Long.BYTES);
+            if (added > 0) {
+                kept = new ArrayList<>(Collections.nCopies(added, null));
+                kept.addAll(array);
+            }
+        }
+        PersistentList elements = PersistentList.of(kept, elementType);
+        int next = 0;
+        for (int position : shape.positions(slice).toArray()) {
+            while (elements.size() < position) {
+                elements = elements.with(elements.size(), null);
+            }
+            elements = elements.with(position, source.get(next++));
+        }
+        return shape.apply(elements);
     }
 
     private static TarnException subscriptError(String message) {

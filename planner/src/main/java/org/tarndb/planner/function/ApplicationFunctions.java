@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Declarations.Declaration;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 
@@ -59,13 +61,14 @@ final class ApplicationFunctions implements FunctionLibrary {
             case SMALLINT, INTEGER, BIGINT ->
                 Numbers.checkRange(value instanceof Integer small ? small.longValue() : (Long) value, type);
             case REAL, DOUBLE_PRECISION -> Numbers.toApproximate(((Number) value).doubleValue(), type);
-            case DECIMAL -> Numbers.round((BigDecimal) value, type);
+            case DECIMAL -> value instanceof NonFinite ? value : Numbers.round((BigDecimal) value, type);
             case CHAR, VARCHAR, TEXT -> (String) value;
             case BYTEA -> ((byte[]) value).clone();
             case ARRAY ->
-                SqlType.elements(value).stream()
-                        .map(element -> checkResult(element, type.element()))
-                        .toList();
+                ArrayShape.of(value)
+                        .apply(SqlType.elements(value).stream()
+                                .map(element -> checkResult(element, type.element()))
+                                .toList());
             default -> type.parse(type.format(value, ZoneOffset.UTC), ZoneOffset.UTC);
         };
     }

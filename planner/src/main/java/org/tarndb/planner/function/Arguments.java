@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -90,8 +91,22 @@ public final class Arguments {
         return (Double) value(index);
     }
 
+    /** Returns a NUMERIC value. Throws FEATURE_NOT_SUPPORTED if it is {@link NonFinite}. */
     public BigDecimal decimal(int index) {
+        if (values[index] instanceof NonFinite special) {
+            throw special.cannotConvert("a finite number");
+        }
         return (BigDecimal) value(index);
+    }
+
+    /** Returns whether an argument is a NUMERIC NaN or infinity, which {@link #decimal} cannot read. */
+    public boolean hasNonFinite() {
+        for (Object value : values) {
+            if (value instanceof NonFinite) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean bool(int index) {

@@ -7,6 +7,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -28,6 +29,34 @@ public final class Decimals {
     private static final double LN_10 = Math.log(10);
 
     private Decimals() {}
+
+    /** Adds two NUMERIC values, which need not be finite. */
+    public static Object add(Object a, Object b) {
+        return a instanceof BigDecimal x && b instanceof BigDecimal y ? x.add(y) : ofStandIn(standIn(a) + standIn(b));
+    }
+
+    /**
+     * Returns a double that can replace a NUMERIC in an operation with a {@link NonFinite} operand. Such an operation
+     * depends only on the sign of a finite value and on how its magnitude compares with 1.
+     */
+    public static double standIn(Object value) {
+        return value instanceof BigDecimal x
+                ? x.signum() * Math.scalb(1.0, x.abs().compareTo(BigDecimal.ONE))
+                : ((NonFinite) value).toDouble();
+    }
+
+    /** Converts the result of an operation on {@linkplain #standIn stand-ins}: -1, 0, 1 or a value that is not finite. */
+    public static Object ofStandIn(double result) {
+        return Double.isFinite(result) ? BigDecimal.valueOf((long) result) : NonFinite.of(result);
+    }
+
+    /** Divides two values of which at least one is {@link NonFinite}. */
+    public static Object divideNonFinite(Object a, Object b) {
+        if (a != NonFinite.NAN && standIn(b) == 0) {
+            throw ArithmeticErrors.divisionByZero();
+        }
+        return ofStandIn(standIn(a) / standIn(b));
+    }
 
     public static BigDecimal multiply(BigDecimal a, BigDecimal b) {
         BigDecimal product = a.multiply(b);

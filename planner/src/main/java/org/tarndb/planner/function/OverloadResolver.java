@@ -306,9 +306,7 @@ final class OverloadResolver {
                     : ranges.get(0).rangeType();
         }
         SqlType element = Coercions.commonType(name, inputs);
-        if (pseudo.isArray()
-                && element.kind() == TypeKind.ARRAY
-                && signature.results().isEmpty()) {
+        if (pseudo.isArray() && element.kind() == TypeKind.ARRAY) {
             throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "could not find array type for data type " + element);
         }
         return pseudo.isArray() ? SqlType.array(element) : element;

@@ -23,6 +23,7 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
@@ -157,8 +158,14 @@ final class ViewBuilder<T> {
     }
 
     ViewBuilder<T> column(String declaration, ScanProperty<T> property) {
-        columns.add(parse(declaration));
-        properties.add(property);
+        Column column = parse(declaration);
+        columns.add(column);
+        properties.add(
+                !column.type().equals(SqlType.INT2VECTOR)
+                        ? property
+                        : (item, scan) -> property.of(item, scan) instanceof List<?> vector
+                                ? ArrayShape.startingAt(0, vector.size()).apply(vector)
+                                : null);
         return this;
     }
 

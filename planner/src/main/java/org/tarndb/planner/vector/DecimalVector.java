@@ -18,7 +18,7 @@ public final class DecimalVector extends ColumnVector {
         this.values = new long[capacity];
         this.scale = scale;
     }
-    /** Converts the selected values of a decimal vector. Returns null if their scales differ or a value is too large. */
+    /** Converts the selected values of a decimal vector. Returns null if their scales differ or a value is too large or not finite. */
     public static @Nullable DecimalVector tryConvert(ColumnVector vector, Batch rows) {
         if (vector instanceof DecimalVector decimals) {
             return decimals;
@@ -29,8 +29,9 @@ public final class DecimalVector extends ColumnVector {
         DecimalVector result = new DecimalVector(rows.positions(), first.scale());
         for (int row = 0; row < rows.size(); row++) {
             int position = rows.position(row);
-            BigDecimal value = (BigDecimal) vector.get(position);
-            if (value != null && (value.scale() != result.scale || !fits(value))) {
+            Object value = vector.get(position);
+            if (value != null
+                    && !(value instanceof BigDecimal number && number.scale() == result.scale && fits(number))) {
                 return null;
             }
             result.set(position, value);

@@ -4,30 +4,30 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.StringJoiner;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** A one-dimensional array type. Subscripts start at 1, except in the vectors of the system catalogs and in TG_ARGV. */
+/** An array type. The dimensions and bounds belong to each value, as {@link ArrayShape} describes. */
 final class ArrayType extends NestedType {
-    /** A quoted or an unquoted element. Possessive quantifiers keep the matcher from recursing. */
-    private static final Pattern ELEMENT = Pattern.compile(
-            "\\G\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|((?:\\s*+(?:[^\\s\"\\\\{},]++|\\\\.))++))\\s*+(,|}\\z)",
-            Pattern.DOTALL);
-
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
-    private static final Pattern BOUNDS = Pattern.compile("(?:\\[[-+\\d:]+])++\\s*=");
+    /** Follows the last element. In a key, it sorts before a further element. */
+    private static final int SHAPE = 0;
 
     private static final int VALUE = 1;
     private static final int NULL = 2;
 
+    /** Follows {@link #SHAPE} for an ordinary list. */
+    private static final int PLAIN = 2;
+
     private final SqlType element;
 
+    /** Whether this is a vector of the system catalogs, whose text form has no braces. */
     private final boolean isVector;
 
     ArrayType(SqlType element) {
@@ -38,18 +38,15 @@ final class ArrayType extends NestedType {
         super(TypeKind.ARRAY);
         this.isVector = isVector;
         if (element.kind() == TypeKind.ARRAY) {
-            throw multidimensional();
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "arrays whose elements have type " + element + " are not supported");
         }
         this.element = element;
     }
 
     static SqlType vector(SqlType element) {
         return new ArrayType(element, true);
-    }
-
-    @Override
-    public int lowerBound() {
-        return isVector ? 0 : 1;
     }
 
     @Override
@@ -79,49 +76,42 @@ final class ArrayType extends NestedType {
 
     @Override
     Object input(String text, ZoneId zone) {
-        String body = afterOpeningBrace(text.strip());
+        if (!isVector) {
+            return new ArrayParser(text, element, zone).parse();
+        }
         ArrayBuilder values = new ArrayBuilder(element);
-        Matcher matcher = ELEMENT.matcher(body);
-        boolean more = !body.equals("}");
-        while (more) {
-            if (!matcher.find()) {
-                throw malformed(text);
-            }
-            String unquoted = matcher.group(2);
-            String content = ESCAPE.matcher(unquoted != null ? unquoted : matcher.group(1))
-                    .replaceAll("$1");
-            values.add("null".equalsIgnoreCase(unquoted) ? null : element.input(content, zone));
-            more = matcher.group(3).equals(",");
-        }
-        return values.elements();
-    }
-
-    private static String afterOpeningBrace(String text) {
-        if (BOUNDS.matcher(text).lookingAt()) {
-            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "explicit array bounds are not supported");
-        }
-        if (!text.startsWith("{")) {
-            throw malformed(text).withDetail("Array value must start with \"{\".");
-        }
-        String body = text.replaceFirst("\\{\\s*", "");
-        if (body.startsWith("{")) {
-            throw multidimensional();
-        }
-        return body;
+        Pattern.compile("\\S+").matcher(text).results().forEach(word -> values.add(element.input(word.group(), zone)));
+        return ArrayShape.startingAt(0, values.elements().size()).apply(values.elements());
     }
 
     @Override
     public String format(Object value, ZoneId zone) {
-        String bounds = isVector ? "[0:" + (elements(value).size() - 1) + "]=" : "";
-        StringJoiner text = isCatalogVector() ? new StringJoiner(" ") : new StringJoiner(",", bounds + "{", "}");
-        for (Object item : elements(value)) {
-            text.add(item == null ? "NULL" : quote(element.format(item, zone)));
+        if (isVector) {
+            return elements(value).stream().map(String::valueOf).collect(Collectors.joining(" "));
         }
+        ArrayShape shape = ArrayShape.of(value);
+        StringBuilder text = new StringBuilder();
+        if (IntStream.range(0, shape.dimensions()).anyMatch(i -> shape.lower(i) != 1)) {
+            text.append(shape).append('=');
+        }
+        appendItems(text, value, zone);
         return text.toString();
     }
 
-    private boolean isCatalogVector() {
-        return isVector && element.kind().isInteger();
+    private void appendItems(StringBuilder text, Object array, ZoneId zone) {
+        boolean nested = ArrayShape.of(array).dimensions() > 1;
+        String separator = "";
+        text.append('{');
+        for (Object item : ArrayShape.items(array)) {
+            text.append(separator);
+            if (item != null && nested) {
+                appendItems(text, item, zone);
+            } else {
+                text.append(item == null ? "NULL" : quote(element.format(item, zone)));
+            }
+            separator = ",";
+        }
+        text.append('}');
     }
 
     private static String quote(String text) {
@@ -156,14 +146,43 @@ final class ArrayType extends NestedType {
                 }
             }
         }
+        ArrayShape shape = ArrayShape.of(value);
+        if (asKey || !shape.isPlain()) {
+            writeShape(out, shape);
+        }
         return out.toByteArray();
+    }
+
+    /** Writes how the shape compares with the plain one of the same size, and then any other shape in sort order. */
+    private static void writeShape(ByteArrayOutputStream out, ArrayShape shape) {
+        out.write(SHAPE);
+        out.write(PLAIN + Integer.signum(shape.compareTo(ArrayShape.ofLengths(shape.size()))));
+        if (!shape.isPlain()) {
+            out.write(shape.dimensions());
+            IntStream.concat(
+                            IntStream.range(0, shape.dimensions()).map(shape::length),
+                            IntStream.range(0, shape.dimensions()).map(shape::lower))
+                    .forEach(number -> out.writeBytes(Encodings.encodeLong(number ^ Integer.MIN_VALUE, Integer.BYTES)));
+        }
+    }
+
+    private static ArrayShape readShape(ByteBuffer in) {
+        long[] lengths = new long[in.get()];
+        long[] lowerBounds = new long[lengths.length];
+        Arrays.setAll(lengths, i -> in.getInt() ^ Integer.MIN_VALUE);
+        Arrays.setAll(lowerBounds, i -> in.getInt() ^ Integer.MIN_VALUE);
+        return ArrayShape.of(lengths, lowerBounds);
     }
 
     @Override
     List<@Nullable Object> read(ByteBuffer in, boolean asKey) {
         List<@Nullable Object> elements = new ArrayList<>();
         while (in.hasRemaining()) {
-            elements.add(in.get() == NULL ? null : readElement(in, typeAt(elements.size()), asKey));
+            byte marker = in.get();
+            if (marker == SHAPE) {
+                return in.get() == PLAIN ? elements : readShape(in).apply(elements);
+            }
+            elements.add(marker == NULL ? null : readElement(in, typeAt(elements.size()), asKey));
         }
         return elements;
     }
@@ -181,20 +200,11 @@ final class ArrayType extends NestedType {
 
     @Override
     public String shortName() {
-        return isCatalogVector() ? toString() : "_" + element.shortName();
+        return isVector ? toString() : "_" + element.shortName();
     }
 
     @Override
     public String toString() {
-        return isCatalogVector() ? element.shortName() + "vector" : element + "[]";
-    }
-
-    private static TarnException malformed(String text) {
-        return new TarnException(
-                ErrorCode.INVALID_TEXT_REPRESENTATION, "malformed array literal: " + Casts.quote(text));
-    }
-
-    private static TarnException multidimensional() {
-        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "multidimensional arrays are not supported");
+        return isVector ? element.shortName() + "vector" : element + "[]";
     }
 }

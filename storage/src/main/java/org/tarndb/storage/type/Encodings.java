@@ -81,6 +81,20 @@ final class Encodings {
         return asKey ? type.decodeKey(bytes) : type.decode(bytes, 0, bytes.length);
     }
 
+    /** Extends {@link #encodeDecimalKey} to the values that are not finite, with one byte below or above the signs. */
+    static byte[] encodeNumericKey(Object value) {
+        if (value instanceof NonFinite special) {
+            return new byte[] {(byte) (special == NonFinite.NEGATIVE_INFINITY ? 0 : POSITIVE + special.ordinal())};
+        }
+        return encodeDecimalKey((BigDecimal) value);
+    }
+
+    static Object decodeNumericKey(byte[] key) {
+        return key[0] < NEGATIVE || key[0] > POSITIVE
+                ? NonFinite.values()[Math.max(0, key[0] - POSITIVE)]
+                : decodeDecimalKey(key);
+    }
+
     /** Encodes the sign, the exponent and the significant digits, so that the key does not depend on the scale. */
     static byte[] encodeDecimalKey(BigDecimal value) {
         if (value.signum() == 0) {

@@ -60,7 +60,7 @@ final class FloatType extends SqlType {
     Object convert(Object value, SqlType from, ZoneId zone) {
         return value instanceof BigDecimal number
                 ? round(number)
-                : Numbers.toApproximate(((Number) value).doubleValue(), this);
+                : Numbers.toApproximate(Numbers.toDouble(value), this);
     }
 
     private double round(BigDecimal number) {

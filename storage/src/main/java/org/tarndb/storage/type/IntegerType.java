@@ -45,6 +45,9 @@ final class IntegerType extends LongType {
             }
             return Numbers.checkRange((long) Math.rint(number), this);
         }
+        if (value instanceof NonFinite special) {
+            throw special.cannotConvert(this);
+        }
         if (value instanceof NamedOid object) {
             return Numbers.checkRange(object.oid(), this);
         }

@@ -30,7 +30,7 @@ abstract class NestedType extends SqlType {
         for (Object element : elements(value)) {
             result.add(element == null ? null : mapper.apply(element, result.size()));
         }
-        return result;
+        return ArrayShape.of(value).apply(result);
     }
 
     /** Maps elements to values of this type, which may be much larger. */
@@ -88,7 +88,9 @@ abstract class NestedType extends SqlType {
                 return order;
             }
         }
-        return Integer.compare(left.size(), right.size());
+        return left.size() != right.size() || kind() != TypeKind.ARRAY
+                ? Integer.compare(left.size(), right.size())
+                : ArrayShape.of(a).compareTo(ArrayShape.of(b));
     }
 
     @Override
@@ -98,14 +100,16 @@ abstract class NestedType extends SqlType {
 
     @Override
     public final long heapBytes(Object value) {
-        List<@Nullable Object> elements = elements(value);
+        List<@Nullable Object> elements = ArrayShape.withoutShape(value);
         long bytes = 2 * OBJECT_BYTES;
+        if (elements instanceof PersistentList list) {
+            return bytes + list.elementBytes();
+        }
         if (kind() == TypeKind.ARRAY && element().representation() != Representation.OBJECT) {
             return bytes + elements.size() * (Long.BYTES + OBJECT_BYTES);
         }
         for (int i = 0; i < elements.size(); i++) {
-            Object element = elements.get(i);
-            bytes += Long.BYTES + (element == null ? 0 : typeAt(i).heapBytes(element));
+            bytes += ArrayBuilder.heapBytes(elements.get(i), typeAt(i));
         }
         return bytes;
     }

@@ -18,6 +18,9 @@ public final class Numbers {
     /** The maximum number of digits after the decimal point of a NUMERIC. */
     public static final int MAX_SCALE = 16_383;
 
+    /** The unscaled value that stands for NaN in a NUMERIC of fixed width, which has at most 18 digits. */
+    public static final long UNSCALED_NAN = Long.MAX_VALUE;
+
     private static final String DIGITS = "\\d++(?:_\\d++)*+";
     private static final Pattern INTEGER = Pattern.compile("[+-]?" + DIGITS);
     private static final Pattern DECIMAL =
@@ -81,16 +84,18 @@ public final class Numbers {
         return narrowed;
     }
 
-    /**
-     * Converts a floating-point value to a NUMERIC with the 6 or 15 digits that its type guarantees.
-     *
-     * @throws TarnException FEATURE_NOT_SUPPORTED for NaN and infinities
-     */
+    /** Returns false for NaN and the infinities of any numeric type. */
+    public static boolean isFinite(Object number) {
+        return number instanceof Double real ? Double.isFinite(real) : !(number instanceof NonFinite);
+    }
+
+    /** Returns the double that is nearest to a value of any numeric type. */
+    public static double toDouble(Object number) {
+        return number instanceof NonFinite special ? special.toDouble() : ((Number) number).doubleValue();
+    }
+
+    /** Converts a finite floating-point value to a NUMERIC with the 6 or 15 digits that its type guarantees. */
     public static BigDecimal toExact(double value, SqlType from) {
-        if (!Double.isFinite(value)) {
-            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, value + " is not supported for type numeric")
-                    .withHint("Use type double precision.");
-        }
         return round(
                 new BigDecimal(value, new MathContext(significantDigits(from), RoundingMode.HALF_EVEN))
                         .stripTrailingZeros(),

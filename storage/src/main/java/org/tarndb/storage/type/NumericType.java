@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
 
-/** The NUMERIC type. Without a precision, each value keeps its own scale. */
+/** The NUMERIC type. Without a precision, each value keeps its own scale, and can be infinite. Any can be NaN. */
 final class NumericType extends SqlType {
     /** The maximum precision for which the unscaled value fits in a long. */
     private static final int MAX_COMPACT_DIGITS = 18;
@@ -23,12 +23,12 @@ final class NumericType extends SqlType {
     @Override
     Object input(String text, ZoneId zone) {
         Double special = Numbers.parseNonFinite(text);
-        return special != null ? Numbers.toExact(special, DOUBLE) : Numbers.parse(text, this);
+        return special != null ? NonFinite.of(special) : Numbers.parse(text, this);
     }
 
     @Override
     public String format(Object value, ZoneId zone) {
-        return ((BigDecimal) value).toPlainString();
+        return value instanceof BigDecimal number ? number.toPlainString() : value.toString();
     }
 
     @Override
@@ -41,12 +41,21 @@ final class NumericType extends SqlType {
         if (value instanceof Long number) {
             return BigDecimal.valueOf(number);
         }
-        return value instanceof Double number ? Numbers.toExact(number, from) : value;
+        if (value instanceof Double number) {
+            return Double.isFinite(number) ? Numbers.toExact(number, from) : NonFinite.of(number);
+        }
+        return value;
     }
 
     @Override
     Object constrain(Object value, boolean truncate) {
-        return Numbers.round((BigDecimal) value, this);
+        if (value instanceof BigDecimal number) {
+            return Numbers.round(number, this);
+        }
+        if (value != NonFinite.NAN && precision() != UNSPECIFIED) {
+            throw Numbers.outOfRange(value, this);
+        }
+        return value;
     }
 
     @Override
@@ -56,17 +65,23 @@ final class NumericType extends SqlType {
 
     @Override
     public int compare(Object a, Object b) {
-        return ((BigDecimal) a).compareTo((BigDecimal) b);
+        return a instanceof BigDecimal x && b instanceof BigDecimal y
+                ? x.compareTo(y)
+                : Double.compare(rank(a), rank(b));
+    }
+
+    private static double rank(Object value) {
+        return value instanceof NonFinite special ? special.toDouble() : 0;
     }
 
     @Override
     public Object hashKey(Object value) {
-        return ((BigDecimal) value).stripTrailingZeros();
+        return value instanceof BigDecimal number ? number.stripTrailingZeros() : (Object) Numbers.toDouble(value);
     }
 
     @Override
     public long heapBytes(Object value) {
-        int digits = ((BigDecimal) value).precision();
+        int digits = value instanceof BigDecimal number ? number.precision() : 0;
         return digits <= MAX_COMPACT_DIGITS ? 2 * OBJECT_BYTES : 4 * OBJECT_BYTES + digits / 2;
     }
 
@@ -77,14 +92,17 @@ final class NumericType extends SqlType {
 
     @Override
     public byte[] encode(Object value) {
-        BigDecimal number = (BigDecimal) value;
+        if (!(value instanceof BigDecimal number)) {
+            byte ordinal = (byte) ((NonFinite) constrain(value, false)).ordinal();
+            return compact ? Encodings.encodeLong(Numbers.UNSCALED_NAN, Long.BYTES) : new byte[] {ordinal};
+        }
         if (compact) {
             return Encodings.encodeLong(number.scaleByPowerOfTen(scale()).longValueExact(), Long.BYTES);
         }
-        number = Numbers.round(number, this);
-        byte[] unscaled = number.unscaledValue().toByteArray();
+        BigDecimal rounded = Numbers.round(number, this);
+        byte[] unscaled = rounded.unscaledValue().toByteArray();
         return ByteBuffer.allocate(Short.BYTES + unscaled.length)
-                .putShort((short) number.scale())
+                .putShort((short) rounded.scale())
                 .put(unscaled)
                 .array();
     }
@@ -92,7 +110,11 @@ final class NumericType extends SqlType {
     @Override
     public Object decode(byte[] bytes, int from, int to) {
         if (compact) {
-            return BigDecimal.valueOf(Encodings.decodeLong(bytes, from, to), scale());
+            long unscaled = Encodings.decodeLong(bytes, from, to);
+            return unscaled == Numbers.UNSCALED_NAN ? NonFinite.NAN : BigDecimal.valueOf(unscaled, scale());
+        }
+        if (to - from == 1) {
+            return NonFinite.values()[bytes[from]];
         }
         int start = from + Short.BYTES;
         int valueScale = (int) Encodings.decodeLong(bytes, from, start);
@@ -103,14 +125,14 @@ final class NumericType extends SqlType {
 
     @Override
     public byte[] encodeKey(Object value) {
-        return compact ? Encodings.flipSign(encode(value)) : Encodings.encodeDecimalKey((BigDecimal) value);
+        return compact ? Encodings.flipSign(encode(value)) : Encodings.encodeNumericKey(value);
     }
 
     @Override
     public Object decodeKey(byte[] key) {
         return compact
                 ? decode(Encodings.flipSign(key.clone()), 0, key.length)
-                : Numbers.round(Encodings.decodeDecimalKey(key), this);
+                : constrain(Encodings.decodeNumericKey(key), false);
     }
 
     @Override

@@ -59,9 +59,6 @@ public abstract class SqlType {
     /** The type of the column lists in {@code pg_index}: an array that starts at subscript 0 and prints without braces. */
     public static final SqlType INT2VECTOR = ArrayType.vector(SMALLINT);
 
-    /** The type of {@code TG_ARGV}: an array that starts at subscript 0. */
-    public static final SqlType TEXT_VECTOR = ArrayType.vector(TEXT);
-
     /** The approximate heap size of a small object. */
     static final long OBJECT_BYTES = 24;
 
@@ -98,7 +95,7 @@ public abstract class SqlType {
                     type.scale,
                     type.kind == TypeKind.ARRAY ? type.element() : null,
                     type.kind == TypeKind.ENUM ? type.enumDef() : null,
-                    type.lowerBound() == 0,
+                    type.equals(INT2VECTOR),
                     type.compositeDef());
         }
 
@@ -196,17 +193,12 @@ public abstract class SqlType {
     }
 
     /**
-     * Returns a one-dimensional array type.
+     * Returns an array type. Its values can have any number of dimensions.
      *
      * @throws TarnException FEATURE_NOT_SUPPORTED if the element type is an array
      */
     public static SqlType array(SqlType element) {
         return new ArrayType(element);
-    }
-
-    /** Returns the first subscript of an array type. */
-    public int lowerBound() {
-        return 1;
     }
 
     /** Returns an anonymous row type. */
@@ -222,7 +214,7 @@ public abstract class SqlType {
         return new EnumType(definition);
     }
 
-    /** Returns the elements of an array value or the fields of a row value. */
+    /** Returns all elements of an array value, whatever its {@link ArrayShape}, or the fields of a row value. */
     @SuppressWarnings("unchecked")
     public static List<@Nullable Object> elements(Object value) {
         return (List<@Nullable Object>) value;
@@ -336,8 +328,7 @@ public abstract class SqlType {
             return bool ? "TRUE" : "FALSE";
         }
         String text = format(value, ZoneOffset.UTC);
-        boolean isNumber = value instanceof Double number ? Double.isFinite(number) : kind.isNumeric();
-        return isNumber ? text : "'" + text.replace("'", "''") + "'";
+        return kind.isNumeric() && Numbers.isFinite(value) ? text : "'" + text.replace("'", "''") + "'";
     }
 
     // Casts

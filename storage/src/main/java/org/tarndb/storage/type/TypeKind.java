@@ -14,7 +14,7 @@ public enum TypeKind {
     INTEGER("integer", "int4", LONG, 'N', 23, 1007, 4),
     /** {@code Long}. */
     BIGINT("bigint", "int8", LONG, 'N', 20, 1016, 8),
-    /** {@code BigDecimal} with a non-negative scale. */
+    /** {@code BigDecimal} with a non-negative scale, or {@link NonFinite}. */
     DECIMAL("numeric", "numeric", OBJECT, 'N', 1700, 1231, -1),
     /** {@code Double} with single precision. */
     REAL("real", "float4", DOUBLE, 'N', 700, 1021, 4),

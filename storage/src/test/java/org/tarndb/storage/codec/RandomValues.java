@@ -10,10 +10,12 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Inet;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.Multirange;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -61,6 +63,7 @@ public final class RandomValues {
             SqlType.of(TypeKind.TSTZMULTIRANGE),
             SqlType.INTERVAL,
             SqlType.JSONB,
+            SqlType.array(SqlType.BOOLEAN),
             SqlType.array(SqlType.TEXT),
             SqlType.array(SqlType.REAL));
 
@@ -90,7 +93,7 @@ public final class RandomValues {
             case TIME -> Math.floorMod(random.nextLong(), 86_400_000_000_000L);
             case REAL -> (double) (float) floating();
             case DOUBLE_PRECISION -> floating();
-            case DECIMAL -> decimal(type);
+            case DECIMAL -> random.nextInt(8) == 0 ? nonFinite(type) : decimal(type);
             case CHAR -> type.parse(text(), ZoneOffset.UTC);
             case VARCHAR, TEXT -> text();
             case BIT, VARBIT ->
@@ -101,10 +104,7 @@ public final class RandomValues {
             case BYTEA -> bytes();
             case INTERVAL -> new Interval(random.nextInt(-2, 2), 15 * random.nextInt(-4, 4), (Long) integer(64));
             case JSONB -> json();
-            case ARRAY ->
-                Stream.generate(() -> orNull(type.element()))
-                        .limit(random.nextInt(4))
-                        .toList();
+            case ARRAY -> array(type.element());
             case UUID -> new UUID((Long) integer(64), (Long) integer(64));
             default -> throw new IllegalArgumentException();
         };
@@ -137,6 +137,17 @@ public final class RandomValues {
                 : subtype.equals(SqlType.NUMERIC)
                         ? BigDecimal.valueOf(value).setScale(random.nextInt(2))
                         : (Object) value;
+    }
+
+    private NonFinite nonFinite(SqlType type) {
+        return type.equals(SqlType.NUMERIC) ? NonFinite.values()[random.nextInt(3)] : NonFinite.NAN;
+    }
+
+    private Object array(SqlType element) {
+        ArrayShape shape = ArrayShape.startingAt(random.nextBoolean() ? 1 : random.nextInt(-1, 3), random.nextInt(4));
+        ArrayShape outer = random.nextInt(4) == 0 ? shape.nestedIn(random.nextInt(2), random.nextInt(1, 3)) : shape;
+        return outer.apply(
+                Stream.generate(() -> orNull(element)).limit(outer.size()).toList());
     }
 
     private Object integer(int bits) {

@@ -70,7 +70,8 @@ class CastsTest {
         assertEquals(new BigDecimal("0.10"), Casts.cast((double) 0.1f, SqlType.REAL, type));
         assertEquals(new BigDecimal("0.00"), fromText("0e999999999", type));
         assertFails("22003", "999.995", SqlType.VARCHAR, type);
-        assertFails("0A000", Double.NaN, SqlType.DOUBLE, type);
+        assertEquals(NonFinite.NAN, Casts.cast(Double.NaN, SqlType.DOUBLE, type));
+        assertFails("22003", Double.POSITIVE_INFINITY, SqlType.DOUBLE, type);
     }
 
     @Test

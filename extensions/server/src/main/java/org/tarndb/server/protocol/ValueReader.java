@@ -9,10 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Multirange;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -22,8 +24,6 @@ import org.tarndb.storage.type.TypeOids;
 public final class ValueReader {
     private static final int GROUP_BASE = 10_000;
     private static final int MAX_SCALE = 0x3FFF;
-    /** The lowest of the sign codes for NaN and the infinities. */
-    private static final int NUMERIC_SPECIAL = 0xC000;
 
     private ValueReader() {}
 
@@ -127,8 +127,10 @@ public final class ValueReader {
         int weight = data.getShort();
         int sign = data.getChar();
         int scale = data.getChar();
-        if (sign >= NUMERIC_SPECIAL) {
-            return sign == NUMERIC_SPECIAL ? "NaN" : "Infinity";
+        for (NonFinite special : NonFinite.values()) {
+            if (sign == ValueWriter.signOf(special)) {
+                return special.toString();
+            }
         }
         require((sign == 0 || sign == ValueWriter.NUMERIC_NEGATIVE) && scale <= MAX_SCALE, SqlType.NUMERIC);
         StringBuilder digits = new StringBuilder(sign == 0 ? "0" : "-0");
@@ -146,18 +148,20 @@ public final class ValueReader {
     private static List<@Nullable Object> readArray(ByteBuffer data, SqlType type, ZoneId zone) {
         int dimensions = data.getInt();
         data.getLong(); // The flags and the element type
-        int count = dimensions == 0 ? 0 : data.getInt();
-        require(dimensions >= 0 && count >= 0, type);
-        if (dimensions > 1 || (dimensions == 1 && data.getInt() != 1 && count > 0)) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "multidimensional arrays and explicit array bounds are not supported");
+        require(dimensions >= 0, type);
+        ArrayShape.checkDimensions(dimensions);
+        long[] lengths = new long[dimensions];
+        long[] lowerBounds = new long[dimensions];
+        for (int i = 0; i < dimensions; i++) {
+            lengths[i] = data.getInt();
+            lowerBounds[i] = data.getInt();
         }
+        ArrayShape shape = ArrayShape.of(lengths, lowerBounds);
         List<@Nullable Object> values = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < shape.size(); i++) {
             values.add(readElement(data, type.element(), zone));
         }
-        return values;
+        return shape.apply(values);
     }
 
     private static Multirange readRange(ByteBuffer data, RangeType type, ZoneId zone) {

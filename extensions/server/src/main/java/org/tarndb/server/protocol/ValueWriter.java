@@ -5,10 +5,12 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Multirange;
 import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
@@ -31,6 +33,9 @@ public final class ValueWriter {
     static final int UPPER_INCLUSIVE = 4;
     static final int LOWER_INFINITE = 8;
     static final int UPPER_INFINITE = 16;
+
+    /** The meaningless scale that PostgreSQL sends with an infinite NUMERIC. */
+    private static final int INFINITY_SCALE = 32;
 
     private ValueWriter() {}
 
@@ -58,7 +63,13 @@ public final class ValueWriter {
             case BIGINT, TIME -> out.int64(number);
             case REAL -> out.int32(Float.floatToIntBits(((Double) value).floatValue()));
             case DOUBLE_PRECISION -> out.int64(Double.doubleToLongBits((Double) value));
-            case DECIMAL -> writeNumeric(out, (BigDecimal) value);
+            case DECIMAL -> {
+                if (value instanceof NonFinite special) {
+                    out.int32(0).int16(signOf(special)).int16(special == NonFinite.NAN ? 0 : INFINITY_SCALE);
+                } else {
+                    writeNumeric(out, (BigDecimal) value);
+                }
+            }
             case BYTEA -> out.bytes((byte[]) value);
             case DATE -> out.int32((int) (DateTimes.isFiniteDate(number) ? number - EPOCH_DAY : number));
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
@@ -105,6 +116,15 @@ public final class ValueWriter {
         }
     }
 
+    /** Returns the code that takes the place of the sign of a NUMERIC. */
+    static int signOf(NonFinite value) {
+        return switch (value) {
+            case NAN -> 0xC000;
+            case INFINITY -> 0xD000;
+            case NEGATIVE_INFINITY -> 0xF000;
+        };
+    }
+
     private static void writeNumeric(MessageWriter out, BigDecimal value) {
         int scale = Math.max(0, value.scale());
         int fractionGroups = (scale + GROUP_DIGITS - 1) / GROUP_DIGITS;
@@ -128,11 +148,12 @@ public final class ValueWriter {
     }
 
     private static void writeArray(MessageWriter out, SqlType element, List<@Nullable Object> values, ZoneId zone) {
-        out.int32(values.isEmpty() ? 0 : 1)
+        ArrayShape shape = ArrayShape.of(values);
+        out.int32(shape.dimensions())
                 .int32(values.stream().anyMatch(Objects::isNull) ? 1 : 0)
                 .int32(TypeOids.of(element));
-        if (!values.isEmpty()) {
-            out.int32(values.size()).int32(1);
+        for (int i = 0; i < shape.dimensions(); i++) {
+            out.int32(shape.length(i)).int32(shape.lower(i));
         }
         for (Object value : values) {
             write(out, element, value, true, zone);

@@ -2,7 +2,6 @@ package org.tarndb.snapshots.lance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.math.BigDecimal;
 import java.util.UUID;
 import org.apache.arrow.vector.BaseVariableWidthVector;
 import org.apache.arrow.vector.BigIntVector;
@@ -33,7 +32,7 @@ interface ColumnWriter {
             case BIGINT -> (row, value) -> ((BigIntVector) vector).setSafe(row, (long) (Long) value);
             case FLOAT -> (row, value) -> ((Float4Vector) vector).setSafe(row, (float) (double) (Double) value);
             case DOUBLE -> (row, value) -> ((Float8Vector) vector).setSafe(row, (double) (Double) value);
-            case DECIMAL -> (row, value) -> ((DecimalVector) vector).setSafe(row, atScale(value, column));
+            case DECIMAL -> (row, value) -> ((DecimalVector) vector).setSafe(row, column.decimal(value));
             case STRING -> (row, value) -> bytes(vector, row, ((String) value).getBytes(UTF_8));
             case FORMATTED ->
                 (row, value) -> bytes(vector, row, column.format(value).getBytes(UTF_8));
@@ -47,9 +46,5 @@ interface ColumnWriter {
 
     private static void bytes(FieldVector vector, int row, byte[] bytes) {
         ((BaseVariableWidthVector) vector).setSafe(row, bytes);
-    }
-
-    private static BigDecimal atScale(Object value, FileColumn column) {
-        return ((BigDecimal) value).setScale(column.sqlType().scale());
     }
 }

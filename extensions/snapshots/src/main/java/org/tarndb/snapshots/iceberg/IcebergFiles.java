@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.iceberg;
 
-import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -130,7 +129,7 @@ public final class IcebergFiles {
         return switch (column.fileType()) {
             case INTEGER, DATE -> (long) (Integer) value;
             case BIGINT, TIME, TIMESTAMP, INSTANT, BOOLEAN -> value;
-            case DECIMAL -> ((BigDecimal) value).setScale(column.sqlType().scale());
+            case DECIMAL -> column.decimal(value);
             case STRING -> value.toString();
             default -> null;
         };
@@ -145,7 +144,7 @@ public final class IcebergFiles {
             case BOOLEAN, BIGINT, TIME, TIMESTAMP, INSTANT, DOUBLE, STRING, UUID -> value;
             case INTEGER, DATE -> Math.toIntExact((Long) value);
             case FLOAT -> (float) (double) (Double) value;
-            case DECIMAL -> ((BigDecimal) value).setScale(column.sqlType().scale());
+            case DECIMAL -> column.decimal(value);
             case FORMATTED -> column.format(value);
             case BINARY -> ByteBuffer.wrap((byte[]) value);
         };

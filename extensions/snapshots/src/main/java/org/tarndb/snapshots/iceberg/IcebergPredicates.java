@@ -13,6 +13,7 @@ import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -102,7 +103,10 @@ public final class IcebergPredicates {
 
     /** Converts a bound to an Iceberg literal, or returns null if it cannot be used for pruning. */
     private static @Nullable Object literal(@Nullable Object value, FileColumn column, boolean upper) {
-        if (value == null || column.isPadded() || (value instanceof Double number && number.isNaN())) {
+        if (value == null
+                || column.isPadded()
+                || value instanceof NonFinite
+                || (value instanceof Double number && number.isNaN())) {
             return null;
         }
         return switch (column.fileType()) {

@@ -10,6 +10,7 @@ import org.apache.parquet.schema.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
+import org.tarndb.storage.type.NonFinite;
 
 /**
  * A range predicate in a column's physical Parquet type, used to skip row groups and pages. Both bounds are inclusive,
@@ -26,7 +27,7 @@ record RangeFilter(
 
     /** Converts a bound. Returns null for types that SQL and Parquet may order differently. */
     private static @Nullable Object bound(@Nullable Object value, PrimitiveType field, FileColumn column) {
-        if (value == null || column.isPadded()) {
+        if (value == null || value instanceof NonFinite || column.isPadded()) {
             return null;
         }
         // Dropping a fraction is safe in either direction because the stored values are integers.

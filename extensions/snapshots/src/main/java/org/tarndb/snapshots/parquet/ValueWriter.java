@@ -1,7 +1,6 @@
 package org.tarndb.snapshots.parquet;
 
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.UUID;
@@ -27,7 +26,7 @@ interface ValueWriter {
             case BIGINT, TIME, TIMESTAMP, INSTANT -> (output, value) -> output.addLong((Long) value);
             case FLOAT -> (output, value) -> output.addFloat((float) (double) (Double) value);
             case DOUBLE -> (output, value) -> output.addDouble((Double) value);
-            case DECIMAL -> decimal(column.sqlType());
+            case DECIMAL -> decimal(column);
             case STRING -> (output, value) -> output.addBinary(text((String) value));
             case FORMATTED -> (output, value) -> output.addBinary(text(column.format(value)));
             case BINARY -> (output, value) -> output.addBinary(Binary.fromConstantByteArray((byte[]) value));
@@ -40,26 +39,23 @@ interface ValueWriter {
         return Binary.fromConstantByteArray(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static ValueWriter decimal(SqlType type) {
+    private static ValueWriter decimal(FileColumn column) {
+        SqlType type = column.sqlType();
         PrimitiveTypeName storage = ParquetSchemas.decimalStorage(type);
         if (storage == PrimitiveTypeName.INT32) {
-            return (output, value) -> output.addInteger(Math.toIntExact(unscaledLong(value, type)));
+            return (output, value) -> output.addInteger(Math.toIntExact(unscaledLong(column.decimal(value))));
         }
         if (storage == PrimitiveTypeName.INT64) {
-            return (output, value) -> output.addLong(unscaledLong(value, type));
+            return (output, value) -> output.addLong(unscaledLong(column.decimal(value)));
         }
         int length = ParquetSchemas.decimalBytes(type.precision());
-        return (output, value) -> output.addBinary(
-                Binary.fromConstantByteArray(extend(unscaled(value, type).toByteArray(), length)));
+        return (output, value) -> output.addBinary(Binary.fromConstantByteArray(
+                extend(column.decimal(value).unscaledValue().toByteArray(), length)));
     }
 
     /** Returns the unscaled value without allocating a BigInteger. */
-    private static long unscaledLong(Object value, SqlType type) {
-        return ((BigDecimal) value).scaleByPowerOfTen(type.scale()).longValueExact();
-    }
-
-    private static BigInteger unscaled(Object value, SqlType type) {
-        return ((BigDecimal) value).setScale(type.scale()).unscaledValue();
+    private static long unscaledLong(BigDecimal value) {
+        return value.scaleByPowerOfTen(value.scale()).longValueExact();
     }
 
     /** Sign-extends a two's complement number. */

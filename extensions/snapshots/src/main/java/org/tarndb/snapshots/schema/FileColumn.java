@@ -1,6 +1,9 @@
 package org.tarndb.snapshots.schema;
 
+import java.math.BigDecimal;
 import java.time.ZoneOffset;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -24,6 +27,21 @@ public record FileColumn(int fieldId, String name, Role role, SqlType sqlType, F
     /** Returns the stored text of a {@link FileType#FORMATTED} value. */
     public String format(Object value) {
         return sqlType.format(value, ZoneOffset.UTC);
+    }
+
+    /**
+     * Returns a {@link FileType#DECIMAL} value at the column's scale.
+     *
+     * @throws TarnException FEATURE_NOT_SUPPORTED for NaN, which the decimal types of the file formats lack
+     */
+    public BigDecimal decimal(Object value) {
+        if (value instanceof BigDecimal number) {
+            return number.setScale(sqlType.scale());
+        }
+        throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "cannot publish " + value + " in column \"" + name + "\" of type " + sqlType)
+                .withHint("Replace the value, or use numeric without a precision, which is published as text.");
     }
 
     /** Returns whether the values are padded strings, which SQL compares differently than the file formats do. */

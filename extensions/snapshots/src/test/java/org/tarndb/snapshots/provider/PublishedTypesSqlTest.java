@@ -25,6 +25,7 @@ class PublishedTypesSqlTest {
                     "INSERT INTO t VALUES (1.0, 'sad', '{ok}', '1 mon', '[ 1]', '1.0', '{0.1}', 'infinity', 1)",
                     "UPDATE t SET n = 1.00, i = '30 days', b = '1.00' WHERE n = 1",
                     "DELETE FROM t WHERE n = 10",
+                    "UPDATE t SET r = '[0:1][1:1]={{1},{2}}', ms[0] = 'ok' WHERE n = 2",
                     "UPDATE t SET p.m = 'ok', p.n = n",
                     "ALTER TYPE pair ADD ATTRIBUTE added date",
                     "ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'",
@@ -38,6 +39,26 @@ class PublishedTypesSqlTest {
                         sql.query(query.replace("FROM t", "FROM snapshot('" + directory.resolve("t") + "')")),
                         change);
             }
+        }
+    }
+
+    @Test
+    void publishesNonFiniteNumericsOnlyAsText() throws SQLException {
+        try (SqlClient sql = new SqlClient()) {
+            String publish = "PUBLISH TABLE t TO '" + directory + "'";
+            sql.run(
+                    "CREATE TABLE t (n numeric PRIMARY KEY, d numeric(5, 2))",
+                    "INSERT INTO t VALUES ('NaN', 1), ('inf', 2), ('-inf', 3), (0, 4)",
+                    publish);
+            for (String filter : List.of("n > 0", "n = '-inf'", "d < 'NaN'", "d = 'NaN'", "d > 1e9", "d > '-inf'")) {
+                assertEquals(
+                        sql.query("SELECT * FROM t WHERE " + filter + " ORDER BY n"),
+                        sql.query("SELECT * FROM snapshot('" + directory + "') WHERE " + filter + " ORDER BY n"));
+            }
+            sql.run("UPDATE t SET d = 'NaN' WHERE n = 0");
+            sql.fails("0A000", publish);
+            sql.run("ALTER TABLE t ALTER d TYPE numeric", publish);
+            assertEquals(List.of("NaN"), sql.query("SELECT max(d) FROM snapshot('" + directory + "')"));
         }
     }
 }

@@ -6,7 +6,7 @@ import org.tarndb.parser.ast.Position;
 /**
  * {@code operand[index]}.
  *
- * @param chained whether the operand is a subscript without parentheses. For an array, this names a further dimension.
+ * @param chained whether the operand is a subscript or a slice without parentheses. For an array, this names a further dimension.
  */
 public record Subscript(Expression operand, Expression index, boolean chained, Position position)
         implements Expression {

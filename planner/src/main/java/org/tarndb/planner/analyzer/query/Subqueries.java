@@ -479,7 +479,8 @@ final class Subqueries {
 
         @Override
         public Expr array() {
-            return define(Kind.ARRAY, rel(), SqlType.array(columns().get(0).type()), List.of(), Literal.TRUE);
+            return define(
+                    Kind.ARRAY, rel(), SqlType.array(columns().get(0).type().baseType()), List.of(), Literal.TRUE);
         }
 
         @Override

@@ -183,7 +183,7 @@ public final class TableCommands {
             if (statement instanceof CreateTableAs
                     && (type.baseType().kind() == TypeKind.OID_ALIAS
                             || type.baseType().kind() == TypeKind.REFCURSOR
-                            || type.lowerBound() == 0)) {
+                            || type.equals(SqlType.INT2VECTOR))) {
                 throw StatementErrors.unsupported("a column of type " + type, statement)
                         .withHint("Cast the value to text.");
             }

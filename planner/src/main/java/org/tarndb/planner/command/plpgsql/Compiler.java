@@ -29,6 +29,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -475,7 +476,7 @@ final class Compiler {
                 throw new TarnException(
                         ErrorCode.DATATYPE_MISMATCH, "FOREACH expression must yield an array, not type " + type);
             }
-            int dimensions = SqlType.elements(value).isEmpty() ? 0 : 1;
+            int dimensions = ArrayShape.of(value).dimensions();
             if (node.slice() > dimensions) {
                 throw new TarnException(
                         ErrorCode.ARRAY_SUBSCRIPT_ERROR,
@@ -486,7 +487,7 @@ final class Compiler {
                         ErrorCode.DATATYPE_MISMATCH,
                         "FOREACH loop variable must be of an array type if and only if SLICE is used");
             }
-            Iterator<?> items = (isArray ? List.of(value) : SqlType.elements(value)).iterator();
+            Iterator<?> items = ArrayShape.split(value, node.slice()).iterator();
             return () -> {
                 boolean found = items.hasNext();
                 if (found) {

@@ -27,6 +27,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
@@ -166,7 +167,7 @@ public final class PlPgSql implements RoutineLanguage {
         }
         scope.declare("tg_relid", SqlType.OID, false);
         scope.declare("tg_nargs", SqlType.INTEGER, false);
-        scope.declare("tg_argv", SqlType.TEXT_VECTOR, false);
+        scope.declare("tg_argv", SqlType.array(SqlType.TEXT), false);
     }
 
     private static void setTriggerVariables(@Nullable TriggerData trigger, @Nullable Object[] values) {
@@ -188,7 +189,9 @@ public final class PlPgSql implements RoutineLanguage {
             trigger.operation(),
             TypeOids.ofObject(trigger.table().id()),
             (long) trigger.arguments().size(),
-            trigger.arguments().isEmpty() ? null : trigger.arguments()
+            trigger.arguments().isEmpty()
+                    ? null
+                    : ArrayShape.startingAt(0, trigger.arguments().size()).apply(trigger.arguments())
         };
         System.arraycopy(given, 0, values, NEW, given.length);
     }

@@ -220,10 +220,6 @@ abstract class Target {
         @Override
         void assign(Frame frame, @Nullable Object value, SqlType from) {
             SqlType type = requireAssigned(variable, frame);
-            if (type.lowerBound() == 0) {
-                throw new TarnException(
-                        ErrorCode.FEATURE_NOT_SUPPORTED, "assignment to a part of TG_ARGV is not supported");
-            }
             Parameters arguments = new Parameters(subscripts.size() + 2);
             arguments.set(0, type, frame.values[variable.slot()]);
             List<SqlType> types = new ArrayList<>(List.of(type, SqlType.UNKNOWN));

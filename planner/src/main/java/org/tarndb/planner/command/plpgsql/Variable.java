@@ -44,8 +44,6 @@ record Variable(
                     ErrorCode.NULL_VALUE_NOT_ALLOWED,
                     "null value cannot be assigned to variable \"" + name + "\" declared NOT NULL");
         }
-        // A copy of TG_ARGV keeps its subscripts.
-        boolean keepsBounds = from.lowerBound() == 0 && type.type().equals(from.unconstrained());
-        frame.set(slot, converted, keepsBounds ? from : type.type());
+        frame.set(slot, converted, type.type());
     }
 }

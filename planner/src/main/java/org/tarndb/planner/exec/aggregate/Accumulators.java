@@ -18,6 +18,7 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Multirange;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -258,11 +259,16 @@ public final class Accumulators {
         private final boolean root;
         private final List<Sums> groups = new ArrayList<>();
 
-        private record Sums(long count, BigDecimal values, BigDecimal squares) {
-            static final Sums NONE = new Sums(0, BigDecimal.ZERO, BigDecimal.ZERO);
+        private record Sums(long count, BigDecimal values, BigDecimal squares, boolean finite) {
+            static final Sums NONE = new Sums(0, BigDecimal.ZERO, BigDecimal.ZERO, true);
+            static final Sums NOT_FINITE = new Sums(1, BigDecimal.ZERO, BigDecimal.ZERO, false);
 
             Sums plus(Sums other) {
-                return new Sums(count + other.count, values.add(other.values), squares.add(other.squares));
+                return new Sums(
+                        count + other.count,
+                        values.add(other.values),
+                        squares.add(other.squares),
+                        finite && other.finite);
             }
         }
 
@@ -279,9 +285,11 @@ public final class Accumulators {
         @Override
         public void add(ColumnVector[] arguments, int position, int group) {
             Object value = arguments[0].get(position);
-            if (value != null) {
+            if (value instanceof NonFinite) {
+                groups.set(group, groups.get(group).plus(Sums.NOT_FINITE));
+            } else if (value != null) {
                 BigDecimal x = value instanceof Long integer ? BigDecimal.valueOf(integer) : (BigDecimal) value;
-                groups.set(group, groups.get(group).plus(new Sums(1, x, x.pow(2))));
+                groups.set(group, groups.get(group).plus(new Sums(1, x, x.pow(2), true)));
             }
         }
 
@@ -302,7 +310,10 @@ public final class Accumulators {
             destination.set(position, degrees > 0 ? compute(sums, degrees) : null);
         }
 
-        private BigDecimal compute(Sums sums, long degrees) {
+        private Object compute(Sums sums, long degrees) {
+            if (!sums.finite) {
+                return NonFinite.NAN;
+            }
             BigDecimal count = BigDecimal.valueOf(sums.count);
             BigDecimal numerator = count.multiply(sums.squares).subtract(sums.values.pow(2));
             if (numerator.signum() == 0) {

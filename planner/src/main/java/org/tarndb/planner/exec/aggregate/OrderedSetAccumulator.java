@@ -11,6 +11,7 @@ import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 
@@ -111,7 +112,7 @@ final class OrderedSetAccumulator extends BufferingAccumulator {
         }
         List<@Nullable Object> results = new ArrayList<>();
         fractions.forEach(fraction -> results.add(percentile(rows, fraction)));
-        return results;
+        return ArrayShape.of(fractions).apply(results);
     }
 
     private @Nullable Object percentile(List<@Nullable Object[]> rows, @Nullable Object argument) {

@@ -17,6 +17,7 @@ import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -38,7 +39,7 @@ abstract class SumAccumulator extends Accumulator {
     }
     /** Adds a value that is not NULL. */
     abstract void addValue(ColumnVector values, int position, int group);
-    /** Returns the sum as a BigDecimal, Double or Interval. */
+    /** Returns the sum as a NUMERIC value, Double or Interval. */
     abstract Object sum(int group);
 
     @Override
@@ -87,13 +88,16 @@ abstract class SumAccumulator extends Accumulator {
         if (sum instanceof BigDecimal exact) {
             return Decimals.divide(exact, BigDecimal.valueOf(count));
         }
+        if (sum instanceof NonFinite) {
+            return sum;
+        }
         return sum instanceof Interval interval ? interval.divide((double) count) : (Double) sum / count;
     }
     /** Sums of integers or decimals. Each is kept in a long, and carried into a BigDecimal when it would overflow or change its scale. */
     private static final class ExactSum extends SumAccumulator {
         private long[] sums = new long[0];
         private byte[] scales = new byte[0];
-        private @Nullable BigDecimal[] carried = new @Nullable BigDecimal[0];
+        private @Nullable Object[] carried = new @Nullable Object[0];
 
         ExactSum(AggregateCall call) {
             super(call);
@@ -114,7 +118,7 @@ abstract class SumAccumulator extends Accumulator {
             } else if (values instanceof DecimalVector decimals) {
                 addUnscaled(group, decimals.values()[position], decimals.scale());
             } else {
-                carry(group, (BigDecimal) values.get(position));
+                carry(group, values.get(position));
             }
         }
 
@@ -128,10 +132,10 @@ abstract class SumAccumulator extends Accumulator {
             sums[group] = sum;
         }
 
-        private void carry(int group, @Nullable BigDecimal value) {
-            BigDecimal current = carried[group];
+        private void carry(int group, @Nullable Object value) {
+            Object current = carried[group];
             if (value != null) {
-                carried[group] = current == null ? value : current.add(value);
+                carried[group] = current == null ? value : Decimals.add(current, value);
             }
         }
 
@@ -151,10 +155,10 @@ abstract class SumAccumulator extends Accumulator {
         }
 
         @Override
-        BigDecimal sum(int group) {
-            BigDecimal carry = carried[group];
+        Object sum(int group) {
+            Object carry = carried[group];
             BigDecimal rest = BigDecimal.valueOf(sums[group], scales[group]);
-            return carry == null ? rest : carry.add(rest);
+            return carry == null ? rest : Decimals.add(carry, rest);
         }
     }
     /** Floating-point sums in the precision of the result type. Overflow to infinity is an error. */

@@ -9,6 +9,7 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.KeyLimit;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -43,9 +44,6 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
         Object value = expr.value(context);
         if (value == null) {
             return expr.source() instanceof KeyLimit limit && limit.kind().isText() && limit.upper() ? OPEN : EMPTY;
-        }
-        if (part.kind() == TypeKind.DECIMAL && value instanceof Double number && !Double.isFinite(number)) {
-            return (number < 0) == isLower ? OPEN : EMPTY; // NaN sorts above all other numbers.
         }
         SqlType from = expr.source().type();
         return isLower ? lower(part, from, value, inclusive) : upper(part, from, value, inclusive);
@@ -99,19 +97,21 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
 
     /**
      * Returns the smallest key value that satisfies a lower bound. The result is a count of the key type's smallest
-     * unit: its last decimal digit, a day or a microsecond.
+     * unit: its last decimal digit, a day or a microsecond. For a NUMERIC, the largest count stands for NaN.
      */
     private static BigInteger firstMatchingUnit(SqlType part, SqlType from, Object value, boolean inclusive) {
-        if (value instanceof Double number && !Double.isFinite(number)) {
-            // NaN sorts above all other numbers.
-            return number < 0
+        BigInteger aboveFinite = maxUnits(part).add(part.kind() == TypeKind.DECIMAL ? BigInteger.ZERO : BigInteger.ONE);
+        if (!Numbers.isFinite(value)) {
+            double special = Numbers.toDouble(value);
+            return special < 0
                     ? minUnits(part).subtract(BigInteger.ONE)
-                    : maxUnits(part).add(BigInteger.ONE);
+                    : aboveFinite.add(Double.isNaN(special) && !inclusive ? BigInteger.ONE : BigInteger.ZERO);
         }
         BigDecimal units = units(part, from, value);
-        return inclusive
-                ? units.setScale(0, RoundingMode.CEILING).toBigInteger()
-                : units.setScale(0, RoundingMode.FLOOR).toBigInteger().add(BigInteger.ONE);
+        return aboveFinite.min(
+                inclusive
+                        ? units.setScale(0, RoundingMode.CEILING).toBigInteger()
+                        : units.setScale(0, RoundingMode.FLOOR).toBigInteger().add(BigInteger.ONE));
     }
 
     private static BigDecimal units(SqlType part, SqlType from, Object value) {
@@ -142,20 +142,21 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
         if (units.compareTo(max) > 0) {
             return lower ? Bound.EMPTY : Bound.OPEN;
         }
-        return at(
-                part.kind() == TypeKind.DECIMAL ? new BigDecimal(units, part.scale()) : (Object) units.longValueExact(),
-                true);
+        if (part.kind() == TypeKind.DECIMAL) {
+            return at(units.equals(max) ? NonFinite.NAN : new BigDecimal(units, part.scale()), true);
+        }
+        return at(units.longValueExact(), true);
     }
 
     private static BigInteger minUnits(SqlType part) {
         return part.kind() == TypeKind.DECIMAL
-                ? maxUnits(part).negate()
+                ? BigInteger.ONE.subtract(maxUnits(part))
                 : BigInteger.valueOf(part.kind() == TypeKind.DATE ? Integer.MIN_VALUE : Numbers.min(part.kind()));
     }
 
     private static BigInteger maxUnits(SqlType part) {
         return part.kind() == TypeKind.DECIMAL
-                ? BigInteger.TEN.pow(part.precision()).subtract(BigInteger.ONE)
+                ? BigInteger.TEN.pow(part.precision())
                 : BigInteger.valueOf(part.kind() == TypeKind.DATE ? Integer.MAX_VALUE : Numbers.max(part.kind()));
     }
 
@@ -164,8 +165,8 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
             return BigDecimal.valueOf(integer);
         }
         if (part.kind() == TypeKind.DECIMAL && value instanceof Double real) {
-            return new BigDecimal(real);
+            return Double.isFinite(real) ? new BigDecimal(real) : NonFinite.of(real);
         }
-        return part.kind().isApproximate() ? (Object) ((Number) value).doubleValue() : value;
+        return part.kind().isApproximate() ? (Object) Numbers.toDouble(value) : value;
     }
 }

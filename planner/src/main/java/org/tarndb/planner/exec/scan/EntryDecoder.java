@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.scan;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.EntryColumns.Source;
 import org.tarndb.planner.vector.Batch;
@@ -102,25 +103,16 @@ final class EntryDecoder implements ScanDecoder {
     }
 
     @Override
-    public ColumnVector newVector(int output, int positions) {
-        return ColumnVector.of(representations[output], positions);
-    }
-
-    @Override
-    public void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector destination) {
+    public ColumnVector decode(int output, Batch selected, byte[][] keys, byte[][] rows) {
         Source source = sources[output];
-        if (source == null) {
-            return;
+        if (source != null && partOf(source) < 0) {
+            return Objects.requireNonNull(included).decode(output, selected, keys, rows);
         }
-        switch (source.section()) {
-            case INDEX_KEY -> decode(indexKey, source, selected, keys, destination);
-            case ROW_KEY -> decode(rowKey, source, selected, keys, destination);
-            case INCLUDED -> {
-                if (included != null) {
-                    included.decode(output, selected, keys, rows, destination);
-                }
-            }
+        ColumnVector destination = ColumnVector.of(representations[output], selected.positions());
+        if (source != null) {
+            decode(partOf(source) < indexParts ? indexKey : rowKey, source, selected, keys, destination);
         }
+        return destination;
     }
 
     private void decode(KeyReader reader, Source source, Batch selected, byte[][] keys, ColumnVector destination) {

@@ -65,8 +65,7 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
         byte[][] rows = {row};
         decoder.begin(new byte[][] {key}, rows, 1);
         for (int i = 0; i < columns.length; i++) {
-            columns[i] = decoder.newVector(i, 1);
-            decoder.decode(i, batch, new byte[][] {key}, rows, columns[i]);
+            columns[i] = decoder.decode(i, batch, new byte[][] {key}, rows);
         }
         return batch;
     }

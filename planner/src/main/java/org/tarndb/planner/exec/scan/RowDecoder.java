@@ -12,6 +12,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -88,17 +89,38 @@ final class RowDecoder implements ScanDecoder {
     }
 
     @Override
-    public ColumnVector newVector(int output, int positions) {
+    public ColumnVector decode(int output, Batch selected, byte[][] keys, byte[][] rows) {
         SqlType type = columns[output] < 0 ? SqlType.BYTEA : layout.type(columns[output]);
         // Rows of older schemas may store the column differently.
-        boolean unscaled = type.kind() == TypeKind.DECIMAL && type.width() == Long.BYTES && reader != layout;
-        return unscaled
-                ? new DecimalVector(positions, type.scale())
-                : ColumnVector.of(representations[output], positions);
+        if (type.kind() == TypeKind.DECIMAL && type.width() == Long.BYTES && reader != layout) {
+            DecimalVector decimals = new DecimalVector(selected.positions(), type.scale());
+            if (decodeUnscaled(columns[output], selected, rows, decimals)) {
+                return decimals;
+            }
+        }
+        ColumnVector destination = ColumnVector.of(representations[output], selected.positions());
+        decode(output, selected, keys, rows, destination);
+        return destination;
     }
 
-    @Override
-    public void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector destination) {
+    /** Returns false if a value is NaN, which the vector cannot hold. */
+    private boolean decodeUnscaled(int column, Batch selected, byte[][] rows, DecimalVector destination) {
+        long[] values = destination.values();
+        for (int n = 0; n < selected.size(); n++) {
+            int i = selected.position(n);
+            if (reader.isNull(rows[i], column)) {
+                destination.setNull(i);
+            } else {
+                values[i] = reader.getLong(rows[i], column);
+                if (values[i] == Numbers.UNSCALED_NAN) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector destination) {
         int column = columns[output];
         int tested = TableColumns.ordinalOfPresence(column);
         if (tested >= 0) {
@@ -112,12 +134,8 @@ final class RowDecoder implements ScanDecoder {
             copyReferences(selected, column == TableColumns.KEY ? keys : rows, (ObjectVector) destination);
             return;
         }
-        if (destination instanceof DecimalVector decimals) {
-            decodeLongs(column, selected, rows, decimals, decimals.values());
-            return;
-        }
         switch (representations[output]) {
-            case LONG -> decodeLongs(column, selected, rows, destination, ((LongVector) destination).values());
+            case LONG -> decodeLongs(column, selected, rows, (LongVector) destination);
             case DOUBLE -> decodeDoubles(column, selected, rows, (DoubleVector) destination);
             case BOOLEAN -> decodeBooleans(column, selected, rows, (BooleanVector) destination);
             case OBJECT -> decodeObjects(column, selected, rows, (ObjectVector) destination);
@@ -131,7 +149,8 @@ final class RowDecoder implements ScanDecoder {
         }
     }
 
-    private void decodeLongs(int column, Batch selected, byte[][] rows, ColumnVector destination, long[] values) {
+    private void decodeLongs(int column, Batch selected, byte[][] rows, LongVector destination) {
+        long[] values = destination.values();
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
             if (reader.isNull(rows[i], column)) {

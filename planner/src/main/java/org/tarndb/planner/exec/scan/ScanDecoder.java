@@ -23,9 +23,6 @@ interface ScanDecoder {
 
     int columnCount();
 
-    /** Allocates a vector for an output column. */
-    ColumnVector newVector(int output, int positions);
-
     /** Decodes an output column for the selected rows only. */
-    void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector destination);
+    ColumnVector decode(int output, Batch selected, byte[][] keys, byte[][] rows);
 }

@@ -173,8 +173,7 @@ final class ScanOperator implements Operator {
     private ColumnVector column(Batch selected, int index) {
         ColumnVector[] columns = selected.columns();
         if (columns[index] == null) {
-            columns[index] = decoder.newVector(index, selected.positions());
-            decoder.decode(index, selected, keys, rows, columns[index]);
+            columns[index] = decoder.decode(index, selected, keys, rows);
         }
         return columns[index];
     }

@@ -8,6 +8,8 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
+import org.tarndb.storage.type.NonFinite;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 
 /** A stable merge sort of the row numbers of a buffer. Most comparisons need only a 64-bit prefix of the first key. */
@@ -125,8 +127,8 @@ final class RowSorter {
             if (value instanceof String text) {
                 return ofText((String) type.hashKey(text));
             }
-            if (value instanceof BigDecimal decimal) {
-                return ofDouble(decimal.doubleValue());
+            if (value instanceof BigDecimal || value instanceof NonFinite) {
+                return ofDouble(Numbers.toDouble(value));
             }
             if (value instanceof byte[] bytes) {
                 return ofBytes(bytes);

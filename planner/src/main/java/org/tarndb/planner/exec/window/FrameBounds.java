@@ -18,6 +18,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.NonFinite;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -199,7 +201,11 @@ final class FrameBounds {
         private static boolean isNegativeOrNaN(Object value) {
             return value instanceof Interval interval
                     ? interval.compareTo(Interval.ZERO) < 0
-                    : !(((Number) value).doubleValue() >= 0);
+                    : !(Numbers.toDouble(value) >= 0);
+        }
+
+        private static boolean isNaN(@Nullable Object value) {
+            return value == NonFinite.NAN || (value instanceof Double number && number.isNaN());
         }
 
         /** Returns the first row at or after the bound. */
@@ -220,6 +226,11 @@ final class FrameBounds {
             Object bound = target(partition, row);
             if (bound == null) {
                 return nonNullEdge(partition, following);
+            }
+            if (isNaN(bound) && !isNaN(partition.value(row, key.column()))) {
+                // An infinite offset from the opposite infinity reaches every value but NaN.
+                double limit = after == key.descending() ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
+                bound = bound instanceof Double ? (Object) limit : NonFinite.of(limit);
             }
             int threshold = after ? 1 : 0;
             boundary = Math.min(boundary, partition.size());

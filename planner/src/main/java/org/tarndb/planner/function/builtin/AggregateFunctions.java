@@ -65,8 +65,8 @@ final class AggregateFunctions implements FunctionLibrary {
                 "Concatenates the non-null values.",
                 AggregateFunction.STRING_AGG);
         d.aggregate(
-                "array_agg(anyelement) -> anyarray",
-                "Collects all values, including NULL, into an array.",
+                "array_agg(anynonarray) -> anyarray; array_agg(anyarray) -> anyarray",
+                "Collects all values, including NULL, into an array. Arrays are stacked along a new first dimension.",
                 AggregateFunction.ARRAY_AGG);
         d.aggregate(
                 JsonFunctions.both("json_agg(anyelement) -> json"),

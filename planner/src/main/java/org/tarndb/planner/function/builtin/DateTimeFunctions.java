@@ -25,6 +25,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TimeZones;
 import org.tarndb.storage.type.TypeKind;
@@ -359,15 +360,11 @@ final class DateTimeFunctions implements FunctionLibrary {
         return first.end == null || second.end == null ? null : first.start == second.start;
     }
 
-    private static @Nullable BigDecimal extract(Arguments a) {
+    private static @Nullable Object extract(Arguments a) {
         if (isFinite(a, 1)) {
             return a.type(1).kind() == TypeKind.DATE ? unit(a).ofDate(a.integer(1), SqlType.DATE) : field(a);
         }
-        if (unit(a).isMonotonic()) {
-            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "infinite numeric values are not supported")
-                    .withHint("Use date_part instead of extract.");
-        }
-        return null;
+        return unit(a).isMonotonic() ? NonFinite.of(Long.signum(a.integer(1)) * Double.POSITIVE_INFINITY) : null;
     }
 
     private static @Nullable Double datePart(Arguments a) {

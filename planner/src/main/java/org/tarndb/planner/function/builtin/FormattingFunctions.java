@@ -19,6 +19,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -54,7 +55,7 @@ final class FormattingFunctions implements FunctionLibrary {
         d.scalar(
                 "pg_size_pretty(numeric) -> text",
                 "Formats a number of bytes with a unit.",
-                a -> prettySize(a.decimal(0)));
+                a -> a.hasNonFinite() ? a.value(0) + " PB" : prettySize(a.decimal(0)));
         templates(d);
     }
 
@@ -100,7 +101,10 @@ final class FormattingFunctions implements FunctionLibrary {
         return switch (a.type(0).kind()) {
             case REAL -> numberTemplate(a).format(a.real(0), 6);
             case DOUBLE_PRECISION -> numberTemplate(a).format(a.real(0), 15);
-            case DECIMAL -> numberTemplate(a).format(a.decimal(0));
+            case DECIMAL ->
+                a.hasNonFinite()
+                        ? numberTemplate(a).format(Numbers.toDouble(a.value(0)), Integer.MAX_VALUE)
+                        : numberTemplate(a).format(a.decimal(0));
             default -> numberTemplate(a).format(BigDecimal.valueOf(a.integer(0)));
         };
     }

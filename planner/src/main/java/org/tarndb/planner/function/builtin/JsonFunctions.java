@@ -17,6 +17,7 @@ import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.builtin.JsonbOperations.Edit;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -171,11 +172,11 @@ final class JsonFunctions implements FunctionLibrary {
         d.scalar(
                 "?| jsonb_exists_any(jsonb, text[]) -> boolean",
                 "Tests whether any of the keys exists.",
-                a -> !Collections.disjoint(JsonbOperations.keys(jsonb(a, 0)), keys(a)));
+                a -> !Collections.disjoint(JsonbOperations.keys(jsonb(a, 0)), keys(path(a))));
         d.scalar(
                 "?& jsonb_exists_all(jsonb, text[]) -> boolean",
                 "Tests whether all of the keys exist.",
-                a -> JsonbOperations.keys(jsonb(a, 0)).containsAll(keys(a)));
+                a -> JsonbOperations.keys(jsonb(a, 0)).containsAll(keys(path(a))));
     }
 
     private static void declareEditing(Declarations d) {
@@ -186,7 +187,7 @@ final class JsonFunctions implements FunctionLibrary {
         d.scalar(
                 "-(jsonb, text) -> jsonb; -(jsonb, text[]) -> jsonb",
                 "Removes keys or string elements.",
-                a -> JsonbOperations.removeKeys(jsonb(a, 0), keys(a)));
+                a -> JsonbOperations.removeKeys(jsonb(a, 0), keys(editedPath(a))));
         d.scalar(
                 "-(jsonb, integer) -> jsonb",
                 "Removes an array element.",
@@ -194,7 +195,7 @@ final class JsonFunctions implements FunctionLibrary {
         d.scalar(
                 "#- jsonb_delete_path(jsonb, text[]) -> jsonb",
                 "Removes the value at a path.",
-                a -> JsonbOperations.remove(jsonb(a, 0), path(a)));
+                a -> JsonbOperations.remove(jsonb(a, 0), editedPath(a)));
         d.scalar(
                 "jsonb_set(jsonb, path text[], replacement jsonb, create_if_missing boolean = true) -> jsonb",
                 "Sets the value at a path.",
@@ -209,7 +210,7 @@ final class JsonFunctions implements FunctionLibrary {
                 "jsonb_insert(jsonb, path text[], replacement jsonb, insert_after boolean = false) -> jsonb",
                 "Inserts an element or a new member.",
                 a -> JsonbOperations.edit(
-                        jsonb(a, 0), path(a), a.bool(3) ? Edit.INSERT_AFTER : Edit.INSERT_BEFORE, jsonb(a, 2)));
+                        jsonb(a, 0), editedPath(a), a.bool(3) ? Edit.INSERT_AFTER : Edit.INSERT_BEFORE, jsonb(a, 2)));
         d.scalar(
                 both("json_strip_nulls(target json, strip_in_arrays boolean = false) -> json"),
                 "Removes null members at all levels.",
@@ -241,7 +242,7 @@ final class JsonFunctions implements FunctionLibrary {
                 .stable(Input.TIME_ZONE);
         d.scalar(
                 both("json_object(text[]) -> json; json_object(keys text[], values text[]) -> json"),
-                "Builds an object of strings. A single array alternates keys and values.",
+                "Builds an object of strings. A single array alternates keys and values, or holds pairs.",
                 JsonFunctions::objectOfText);
     }
 
@@ -256,8 +257,13 @@ final class JsonFunctions implements FunctionLibrary {
                 : IntStream.range(1, a.count()).mapToObj(a::value).toList();
     }
 
-    private static Set<String> keys(Arguments a) {
-        return path(a).stream().filter(Objects::nonNull).map(String.class::cast).collect(Collectors.toSet());
+    /** Returns {@link #path} for a function that changes a value. Only these reject multidimensional arrays. */
+    private static List<?> editedPath(Arguments a) {
+        return a.value(1) instanceof List ? ArrayFunctions.list(a, 1) : path(a);
+    }
+
+    private static Set<String> keys(List<?> strings) {
+        return strings.stream().filter(Objects::nonNull).map(String.class::cast).collect(Collectors.toSet());
     }
 
     private static @Nullable Object follow(Arguments a) {
@@ -312,7 +318,7 @@ final class JsonFunctions implements FunctionLibrary {
     }
 
     private static Json set(Arguments a, Json value) {
-        return JsonbOperations.edit(jsonb(a, 0), path(a), a.bool(3) ? Edit.SET : Edit.REPLACE, value);
+        return JsonbOperations.edit(jsonb(a, 0), editedPath(a), a.bool(3) ? Edit.SET : Edit.REPLACE, value);
     }
 
     private static @Nullable Json setLax(Arguments a) {
@@ -324,7 +330,7 @@ final class JsonFunctions implements FunctionLibrary {
         }
         return switch (String.valueOf(a.get(4))) {
             case "use_json_null" -> set(a, Json.NULL);
-            case "delete_key" -> JsonbOperations.remove(jsonb(a, 0), path(a));
+            case "delete_key" -> JsonbOperations.remove(jsonb(a, 0), editedPath(a));
             case "return_target" -> jsonb(a, 0);
             case "raise_exception" ->
                 throw new TarnException(ErrorCode.NULL_VALUE_NOT_ALLOWED, "JSON value must not be null");
@@ -355,8 +361,10 @@ final class JsonFunctions implements FunctionLibrary {
     }
 
     private static Object objectOfText(Arguments a) {
-        List<@Nullable Object> keys = ArrayFunctions.array(a, 0);
-        List<@Nullable Object> values = ArrayFunctions.array(a, a.count() - 1);
+        ArrayShape shape = ArrayShape.of(a.value(0));
+        boolean pairs = a.count() == 1 && shape.dimensions() == 2 && shape.length(1) == 2;
+        List<@Nullable Object> keys = pairs ? ArrayFunctions.array(a, 0) : ArrayFunctions.list(a, 0);
+        List<@Nullable Object> values = pairs ? keys : ArrayFunctions.list(a, a.count() - 1);
         int stride = a.count() == 1 ? 2 : 1;
         if (keys.size() % stride != 0 || keys.size() != values.size()) {
             throw new TarnException(ErrorCode.ARRAY_SUBSCRIPT_ERROR, "numbers of keys and values must match");

@@ -6,10 +6,13 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayBuilder;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.Json.JsonArray;
 import org.tarndb.storage.type.Json.JsonObject;
@@ -145,17 +148,41 @@ final class JsonValues {
             boolean json = type.kind() == TypeKind.JSON || type.kind() == TypeKind.JSONB;
             return type.parse(json ? value.toString() : text, zone);
         }
-        if (!isArray(value)) {
+        return toArray(value, dimensions(value), type, zone);
+    }
+
+    /** Returns how deeply the first elements of a JSON array are nested in arrays. */
+    private static int dimensions(Object json) {
+        int count = 0;
+        for (Object item = json; item != null && isArray(item); ) {
+            ArrayShape.checkDimensions(++count);
+            item = elements(item).stream().findFirst().orElse(null);
+        }
+        return count;
+    }
+
+    private static List<@Nullable Object> toArray(Object json, int dimensions, SqlType type, ZoneId zone) {
+        if (!isArray(json)) {
             throw new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "expected JSON array");
         }
-        List<@Nullable Object> result = new ArrayList<>();
-        for (Object element : elements(value)) {
-            if (result.isEmpty() && isArray(element)) {
-                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "multidimensional arrays are not supported");
-            }
-            result.add(toSql(element, type.element(), null, zone));
+        List<@Nullable Object> items = new ArrayList<>();
+        for (Object item : elements(json)) {
+            items.add(
+                    dimensions > 1
+                            ? toArray(item, dimensions - 1, type, zone)
+                            : toSql(item, type.element(), null, zone));
         }
-        return result;
+        if (dimensions > 1
+                && items.stream()
+                                .map(Objects::requireNonNull)
+                                .map(ArrayShape::of)
+                                .distinct()
+                                .count()
+                        > 1) {
+            throw new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "malformed JSON array")
+                    .withDetail("Multidimensional arrays must have sub-arrays with matching dimensions.");
+        }
+        return dimensions > 1 ? ArrayBuilder.stack(items, type) : items;
     }
 
     static TarnException invalid(String message) {

@@ -8,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.Json.JsonArray;
 import org.tarndb.storage.type.Json.JsonObject;
 import org.tarndb.storage.type.JsonText;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -52,9 +54,7 @@ public final class JsonWriter {
             case BOOLEAN, JSON, JSONB -> add(value.toString());
             case ARRAY, ROW -> nested(value, type, ",");
             default -> {
-                boolean number = value instanceof Double real
-                        ? Double.isFinite(real)
-                        : type.kind().isNumeric() && !type.equals(SqlType.OID);
+                boolean number = type.kind().isNumeric() && Numbers.isFinite(value) && !type.equals(SqlType.OID);
                 yield add(number ? scalar(value, type) : JsonText.quote(scalar(value, type)));
             }
         };
@@ -77,12 +77,13 @@ public final class JsonWriter {
     /** Appends an array as a JSON array, or a row as a JSON object. */
     JsonWriter nested(Object value, SqlType type, String separator) {
         boolean row = type.kind() == TypeKind.ROW;
-        List<@Nullable Object> items = SqlType.elements(value);
+        List<@Nullable Object> items = ArrayShape.items(value);
+        boolean matrix = ArrayShape.of(value).dimensions() > 1;
         add(row ? "{" : "[");
         for (int i = 0; i < items.size(); i++) {
             add(i == 0 ? "" : separator)
                     .add(row ? JsonText.quote(type.fields().get(i).name()) + ":" : "");
-            value(items.get(i), row ? type.fields().get(i).type() : type.element());
+            value(items.get(i), row ? type.fields().get(i).type() : matrix ? type : type.element());
         }
         return add(row ? "}" : "]");
     }

@@ -14,6 +14,8 @@ import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.NonFinite;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -39,7 +41,7 @@ final class MathFunctions implements FunctionLibrary {
         d.scalar(
                 "sign(numeric) -> numeric",
                 "Returns -1, 0 or 1.",
-                a -> BigDecimal.valueOf(a.decimal(0).signum()));
+                a -> Decimals.ofStandIn(Math.signum(Decimals.standIn(a.value(0)))));
         real(d, "sign", "Returns -1, 0 or 1.", x -> x > 0 ? 1 : x < 0 ? -1 : 0);
         number(d, "ceil ceiling", "Rounds up.", Math::ceil, x -> x.setScale(0, RoundingMode.CEILING));
         number(d, "floor", "Rounds down.", Math::floor, x -> x.setScale(0, RoundingMode.FLOOR));
@@ -47,20 +49,28 @@ final class MathFunctions implements FunctionLibrary {
         d.scalar(
                 "round(numeric, scale integer = 0) -> numeric",
                 "Rounds ties away from zero.",
-                a -> Decimals.round(a.decimal(0), a.integer(1), RoundingMode.HALF_UP));
+                a -> a.hasNonFinite() ? a.value(0) : Decimals.round(a.decimal(0), a.integer(1), RoundingMode.HALF_UP));
         real(d, "trunc", "Rounds toward zero.", x -> x < 0 ? Math.ceil(x) : Math.floor(x));
         d.scalar(
                 "trunc truncate(numeric, scale integer = 0) -> numeric",
                 "Rounds toward zero.",
-                a -> Decimals.round(a.decimal(0), a.integer(1), RoundingMode.DOWN));
-        d.scalar("scale(numeric) -> integer", "Number of fractional digits.", a ->
-                (long) a.decimal(0).scale());
-        d.scalar("min_scale(numeric) -> integer", "Number of fractional digits without trailing zeros.", a ->
-                (long) Decimals.minScale(a.decimal(0)));
+                a -> a.hasNonFinite() ? a.value(0) : Decimals.round(a.decimal(0), a.integer(1), RoundingMode.DOWN));
+        d.scalar(
+                        "scale(numeric) -> integer",
+                        "Number of fractional digits.",
+                        a -> a.hasNonFinite() ? null : (long) a.decimal(0).scale())
+                .mayReturnNull();
+        d.scalar(
+                        "min_scale(numeric) -> integer",
+                        "Number of fractional digits without trailing zeros.",
+                        a -> a.hasNonFinite() ? null : (long) Decimals.minScale(a.decimal(0)))
+                .mayReturnNull();
         d.scalar(
                 "trim_scale(numeric) -> numeric",
                 "Removes trailing fractional zeros.",
-                a -> a.decimal(0).setScale(Decimals.minScale(a.decimal(0)), RoundingMode.UNNECESSARY));
+                a -> a.hasNonFinite()
+                        ? a.value(0)
+                        : a.decimal(0).setScale(Decimals.minScale(a.decimal(0)), RoundingMode.UNNECESSARY));
         d.scalar(
                 "width_bucket(T, low T, high T, count integer) -> integer for numeric, float8",
                 "Bucket number in a histogram of equal-width buckets.",
@@ -71,9 +81,17 @@ final class MathFunctions implements FunctionLibrary {
         d.scalar(
                 "div(numeric, numeric) -> numeric",
                 "Quotient, truncated toward zero.",
-                a -> Decimals.quotient(a.decimal(0), a.decimal(1)));
-        d.scalar("gcd(T, T) -> T for integer, bigint, numeric", "Greatest common divisor.", a -> toResult(gcd(a), a));
-        d.scalar("lcm(T, T) -> T for integer, bigint, numeric", "Least common multiple.", a -> toResult(lcm(a), a));
+                a -> a.hasNonFinite()
+                        ? Decimals.divideNonFinite(a.value(0), a.value(1))
+                        : Decimals.quotient(a.decimal(0), a.decimal(1)));
+        d.scalar(
+                "gcd(T, T) -> T for integer, bigint, numeric",
+                "Greatest common divisor.",
+                a -> a.hasNonFinite() ? NonFinite.NAN : toResult(gcd(a), a));
+        d.scalar(
+                "lcm(T, T) -> T for integer, bigint, numeric",
+                "Least common multiple.",
+                a -> a.hasNonFinite() ? NonFinite.NAN : toResult(lcm(a), a));
         d.scalar("factorial(bigint) -> numeric", "Factorial.", MathFunctions::factorial);
         d.scalar("&(T, T) -> T" + INTEGERS, "Bitwise AND.", a -> a.integer(0) & a.integer(1));
         d.scalar("|(T, T) -> T" + INTEGERS, "Bitwise OR.", a -> a.integer(0) | a.integer(1));
@@ -87,12 +105,7 @@ final class MathFunctions implements FunctionLibrary {
     }
 
     private static void powers(Declarations d) {
-        d.scalar(
-                "^ power pow(T, T) -> T for numeric, float8",
-                "Exponentiation.",
-                a -> a.value(0) instanceof BigDecimal base
-                        ? Decimals.power(base, a.decimal(1))
-                        : (Object) power(a.real(0), a.real(1)));
+        d.scalar("^ power pow(T, T) -> T for numeric, float8", "Exponentiation.", MathFunctions::power);
         number(d, "sqrt", "Square root.", MathFunctions::sqrt, Decimals::sqrt);
         real(d, "|/", "Square root.", MathFunctions::sqrt);
         real(d, "||/ cbrt", "Cube root.", StrictMath::cbrt);
@@ -104,10 +117,7 @@ final class MathFunctions implements FunctionLibrary {
                 "Base 10 logarithm.",
                 x -> StrictMath.log10(positive(x)),
                 x -> Decimals.log(BigDecimal.TEN, x));
-        d.scalar(
-                "log(base numeric, numeric) -> numeric",
-                "Logarithm to a base.",
-                a -> Decimals.log(a.decimal(0), a.decimal(1)));
+        d.scalar("log(base numeric, numeric) -> numeric", "Logarithm to a base.", MathFunctions::log);
     }
 
     private static void trigonometry(Declarations d) {
@@ -188,26 +198,25 @@ final class MathFunctions implements FunctionLibrary {
             String description,
             DoubleUnaryOperator approximate,
             UnaryOperator<BigDecimal> exact) {
-        d.scalar(
-                names + "(T) -> T for numeric, float8",
-                description,
-                a -> a.value(0) instanceof BigDecimal x
-                        ? exact.apply(x)
-                        : (Object) approximate.applyAsDouble(a.real(0)));
+        d.scalar(names + "(T) -> T for numeric, float8", description, a -> apply(a.value(0), approximate, exact));
+    }
+
+    private static Object apply(Object value, DoubleUnaryOperator approximate, UnaryOperator<BigDecimal> exact) {
+        if (value instanceof BigDecimal x) {
+            return exact.apply(x);
+        }
+        double result = approximate.applyAsDouble(Numbers.toDouble(value));
+        return value instanceof NonFinite ? Decimals.ofStandIn(result) : (Object) result;
     }
 
     private static Object negate(Object value) {
-        if (value instanceof Long number) {
-            return Math.negateExact(number);
-        }
-        return value instanceof Double number ? (Object) (-number) : ((BigDecimal) value).negate();
+        return value instanceof Long number
+                ? (Object) Math.negateExact(number)
+                : apply(value, x -> -x, BigDecimal::negate);
     }
 
     private static Object abs(Object value) {
-        if (value instanceof Long number) {
-            return Math.absExact(number);
-        }
-        return value instanceof Double number ? (Object) Math.abs(number) : ((BigDecimal) value).abs();
+        return value instanceof Long number ? (Object) Math.absExact(number) : apply(value, Math::abs, BigDecimal::abs);
     }
 
     private static int shiftCount(Arguments a) {
@@ -269,8 +278,9 @@ final class MathFunctions implements FunctionLibrary {
         long count = a.integer(3);
         SqlType type = a.type(0);
         int direction = Integer.signum(type.compare(a.value(2), a.value(1)));
-        boolean finite = !(a.value(0) instanceof Double x)
-                || (!x.isNaN() && Double.isFinite(a.real(1)) && Double.isFinite(a.real(2)));
+        boolean finite = !Double.isNaN(Numbers.toDouble(a.value(0)))
+                && Numbers.isFinite(a.value(1))
+                && Numbers.isFinite(a.value(2));
         if (count <= 0 || direction == 0 || !finite) {
             throw new TarnException(
                     ErrorCode.INVALID_ARGUMENT_FOR_WIDTH_BUCKET,
@@ -307,6 +317,32 @@ final class MathFunctions implements FunctionLibrary {
     private static double exp(double x) {
         // StrictMath.exp(1) is one unit in the last place too high.
         return checkRange("exp", x == 1 ? Math.E : StrictMath.exp(x), Double.isFinite(x));
+    }
+
+    private static Object log(Arguments a) {
+        if (!a.hasNonFinite()) {
+            return Decimals.log(a.decimal(0), a.decimal(1));
+        }
+        if (a.value(0) == NonFinite.NAN || a.value(1) == NonFinite.NAN) {
+            return NonFinite.NAN;
+        }
+        // As in PostgreSQL, the logarithm of infinity is positive even for a base below 1.
+        return Decimals.ofStandIn(positive(Decimals.standIn(a.value(1))) / positive(Decimals.standIn(a.value(0))));
+    }
+
+    private static Object power(Arguments a) {
+        if (a.value(0) instanceof Double x) {
+            return power(x, a.real(1));
+        }
+        if (!a.hasNonFinite()) {
+            return Decimals.power(a.decimal(0), a.decimal(1));
+        }
+        // Only the sign of a finite exponent matters, and whether it is odd, even or fractional.
+        double exponent = a.value(1) instanceof BigDecimal y
+                ? y.signum()
+                        * (Decimals.minScale(y) > 0 ? 0.5 : y.toBigInteger().testBit(0) ? 1 : 2)
+                : Decimals.standIn(a.value(1));
+        return Decimals.ofStandIn(power(Decimals.standIn(a.value(0)), exponent));
     }
 
     private static double power(double x, double y) {
@@ -360,6 +396,9 @@ final class MathFunctions implements FunctionLibrary {
     }
 
     private static BigDecimal randomBetween(Arguments a) {
+        if (a.hasNonFinite()) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "bounds cannot be NaN or infinity");
+        }
         BigDecimal range = exact(a, 1).subtract(exact(a, 0));
         if (range.signum() < 0) {
             throw new TarnException(

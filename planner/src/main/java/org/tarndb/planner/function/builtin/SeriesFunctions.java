@@ -27,7 +27,7 @@ final class SeriesFunctions implements FunctionLibrary {
         d.setReturning(
                 "generate_series(start numeric, stop numeric, step numeric = 1) -> setof numeric",
                 "Returns the numbers from start through stop.",
-                a -> series(a.decimal(0), a.decimal(1), a.decimal(2).signum(), a.decimal(2)::add));
+                SeriesFunctions::decimals);
         d.setReturning(
                 "generate_series(start timestamp, stop timestamp, step interval) -> setof timestamp",
                 "Returns the timestamps from start through stop.",
@@ -61,6 +61,14 @@ final class SeriesFunctions implements FunctionLibrary {
         long steps = step > 0 ? Long.divideUnsigned(stop - start, step) : Long.divideUnsigned(start - stop, -step);
         return rows(
                 LongStream.rangeClosed(0, steps < 0 ? Long.MAX_VALUE : steps).mapToObj(i -> start + i * step));
+    }
+
+    private static Iterator<@Nullable Object[]> decimals(Arguments a) {
+        if (a.hasNonFinite()) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE, "start, stop and step cannot be NaN or infinity");
+        }
+        return series(a.decimal(0), a.decimal(1), a.decimal(2).signum(), a.decimal(2)::add);
     }
 
     private static Iterator<@Nullable Object[]> timestamps(Arguments a, UnaryOperator<Long> successor) {

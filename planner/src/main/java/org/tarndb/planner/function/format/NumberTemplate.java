@@ -107,7 +107,12 @@ public final class NumberTemplate {
     /** Formats a floating-point value, omitting fractional digits beyond its precision. */
     public String format(double value, int significantDigits) {
         if (!Double.isFinite(value)) {
-            return layOut(Double.toString(Math.abs(value)), value < 0);
+            if (has("EEEE")) {
+                return " " + "#".repeat(integerDigits) + "." + "#".repeat(fractionDigits + "e+00".length());
+            }
+            String name = Double.toString(Math.abs(value));
+            int scale = Math.max(0, Math.min(fractionDigits, significantDigits - name.length()));
+            return layOut(has("RN") ? "#".repeat(ROMAN_WIDTH) : name, scale, value < 0);
         }
         BigDecimal exact = new BigDecimal(value);
         int remaining =
@@ -123,13 +128,13 @@ public final class NumberTemplate {
         BigDecimal rounded = value.movePointRight(shift).setScale(scale, mode);
         if (has("RN")) {
             boolean valid = rounded.signum() > 0 && rounded.doubleValue() <= Spelling.MAX_ROMAN;
-            return layOut(valid ? Spelling.roman(rounded.intValue()) : "#".repeat(ROMAN_WIDTH), false);
+            return layOut(valid ? Spelling.roman(rounded.intValue()) : "#".repeat(ROMAN_WIDTH), 0, false);
         }
-        return layOut(rounded.abs().toPlainString(), rounded.signum() < 0);
+        return layOut(rounded.abs().toPlainString(), scale, rounded.signum() < 0);
     }
 
-    private String layOut(String number, boolean negative) {
-        List<String> cells = cells(number, negative);
+    private String layOut(String number, int scale, boolean negative) {
+        List<String> cells = cells(number, scale, negative);
         StringBuilder result = new StringBuilder();
         int next = 0;
         boolean afterDigit = false;
@@ -163,11 +168,11 @@ public final class NumberTemplate {
     }
 
     /** Returns the output for each digit position and the decimal point, with the sign attached to the number. */
-    private List<String> cells(String number, boolean negative) {
+    private List<String> cells(String number, int scale, boolean negative) {
         int point = number.indexOf('.');
         String whole = point < 0 ? number : number.substring(0, point);
         boolean overflow = whole.length() > integerDigits;
-        String fraction = overflow ? "#".repeat(fractionDigits) : point < 0 ? "" : trim(number.substring(point + 1));
+        String fraction = overflow ? "#".repeat(scale) : point < 0 ? "" : trim(number.substring(point + 1));
         String shown = overflow ? "#".repeat(integerDigits) : whole.equals("0") && !fraction.isEmpty() ? "" : whole;
         int padding = integerDigits - shown.length();
         List<String> cells = new ArrayList<>();
