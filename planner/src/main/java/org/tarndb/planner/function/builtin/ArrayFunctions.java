@@ -264,7 +264,7 @@ final class ArrayFunctions implements FunctionLibrary {
     /** Returns the part of an array within pairs of bounds. Its subscripts start at 1. */
     private static List<?> slice(Arguments a) {
         ArrayShape shape = shape(a);
-        int bounded = a.count() / 2;
+        int bounded = (a.count() - 1) / 2;
         if (bounded > shape.dimensions()) {
             return List.of();
         }
