@@ -22,6 +22,7 @@
     <module>storage</module>
     <module>txn</module>
     <module>planner</module>
+    <module>extensions/snowball</module>
     <module>jdbc-driver</module>
     <module>extensions/junit</module>
     <module>extensions/micrometer</module>
@@ -171,6 +172,11 @@
       <dependency>
         <groupId>org.tarndb</groupId>
         <artifactId>tarn-micrometer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-snowball</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -19,6 +19,11 @@
       <artifactId>tarn-jdbc</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-snowball</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

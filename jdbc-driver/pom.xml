@@ -21,6 +21,11 @@
       <artifactId>tarn-planner</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-snowball</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava-testlib</artifactId>
       <scope>test</scope>

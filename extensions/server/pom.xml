@@ -58,5 +58,10 @@
       <version>${hibernate.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-snowball</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

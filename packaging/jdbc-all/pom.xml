@@ -20,6 +20,17 @@
       <artifactId>tarn-jdbc</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-snowball</artifactId>
+      <!-- The jar contains what it needs of its libraries. -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>runtime</scope>

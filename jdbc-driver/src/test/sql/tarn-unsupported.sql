@@ -20,7 +20,9 @@ CREATE TABLE c (a int, EXCLUDE USING gist (a WITH =));
 --> ERROR 0A000
 CREATE TABLE c (a point);
 --> ERROR 0A000
-CREATE TABLE c (a tsvector);
+CREATE TEXT SEARCH CONFIGURATION c (COPY = english);
+--> ERROR 0A000
+CREATE TEXT SEARCH DICTIONARY d (TEMPLATE = simple);
 --> ERROR 0A000
 ALTER TABLE t ENABLE ROW LEVEL SECURITY;
 --> ERROR 0A000
@@ -40,7 +42,7 @@ SELECT '1'::jsonb @? '$';
 --> ERROR 0A000
 SELECT jsonb_path_query('1', '$ ? (@ > 0)');
 --> ERROR 0A000
-SELECT to_tsvector('a');
+SELECT to_tsvector('turkish', 'a');
 --> ERROR 0A000
 SELECT xmlelement(NAME a);
 --> ERROR 0A000

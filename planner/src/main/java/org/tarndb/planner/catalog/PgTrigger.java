@@ -44,9 +44,6 @@ public record PgTrigger(
     private static final String UNIQUE_FUNCTION = "unique_key_recheck";
     private static final long UNIQUE_FUNCTION_OID = 1250;
 
-    /** PostgreSQL's OID of the built-in trigger function. */
-    private static final long SUPPRESS_REDUNDANT_UPDATES_OID = 1291;
-
     public PgTrigger(SchemaObject relation, TriggerDef trigger) {
         this(relation, trigger, null);
     }
@@ -54,12 +51,15 @@ public record PgTrigger(
     /** Returns the name of a built-in trigger function. */
     public static Optional<String> functionName(long oid) {
         long index = oid - FIRST_KEY_FUNCTION_OID;
-        return Optional.ofNullable(
-                index >= 0 && index < KEY_FUNCTIONS.size()
-                        ? quote(KEY_FUNCTIONS.get((int) index))
-                        : oid == UNIQUE_FUNCTION_OID
-                                ? UNIQUE_FUNCTION
-                                : oid == SUPPRESS_REDUNDANT_UPDATES_OID ? TriggerDef.SUPPRESS_REDUNDANT_UPDATES : null);
+        if (index >= 0 && index < KEY_FUNCTIONS.size()) {
+            return Optional.of(quote(KEY_FUNCTIONS.get((int) index)));
+        }
+        return oid == UNIQUE_FUNCTION_OID
+                ? Optional.of(UNIQUE_FUNCTION)
+                : Stream.of(TriggerDef.BuiltIn.values())
+                        .filter(function -> function.oid() == oid)
+                        .map(Object::toString)
+                        .findFirst();
     }
 
     /** Returns the internal triggers of a constraint. */
@@ -108,7 +108,8 @@ public record PgTrigger(
                 key == null ? 0 : (isAction ? constraint.table() : parent).id(),
                 key != null && table.disabledKeyIds().contains(key.id())
                         ? TriggerDef.Mode.DISABLED
-                        : TriggerDef.Mode.ORIGIN);
+                        : TriggerDef.Mode.ORIGIN,
+                null);
         return new PgTrigger(table, trigger, new Internal(oid, constraint, function));
     }
 
@@ -137,7 +138,7 @@ public record PgTrigger(
                     : FIRST_KEY_FUNCTION_OID + KEY_FUNCTIONS.indexOf(internal.function);
         }
         return trigger.function() == null
-                ? SUPPRESS_REDUNDANT_UPDATES_OID
+                ? Objects.requireNonNull(trigger.builtIn()).oid()
                 : TypeOids.ofObject(trigger.function().id());
     }
 

@@ -77,7 +77,8 @@ public final class Coercions {
                 || (from.isCharacter() && to.isCharacter())
                 || (from.isBitString() && to.isBitString())
                 || (from.isMacAddress() && to.isMacAddress())
-                || (from == TypeKind.OID_ALIAS && to == TypeKind.BIGINT)) {
+                || (from.isNamedOid() && to == TypeKind.BIGINT)
+                || (from.isInteger() && to == TypeKind.REGCONFIG)) {
             return Context.IMPLICIT;
         }
         for (List<TypeKind> order : PROMOTIONS) {
@@ -158,7 +159,7 @@ public final class Coercions {
     /** Returns the category of a type, represented by the preferred type of that category. */
     static TypeKind category(SqlType type) {
         TypeKind kind = type.kind();
-        if (kind.isNumeric() || kind == TypeKind.OID_ALIAS) {
+        if (kind.isNumeric() || kind.isNamedOid()) {
             return TypeKind.DOUBLE_PRECISION;
         }
         if (kind.isDateTime() || kind == TypeKind.TIME) {

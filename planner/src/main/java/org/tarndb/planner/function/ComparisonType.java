@@ -43,7 +43,7 @@ public record ComparisonType(SqlType target) {
             }
             return a.isInteger() && b.isInteger() ? SqlType.BIGINT : SqlType.NUMERIC;
         }
-        if ((a == TypeKind.OID_ALIAS && b.isInteger()) || (b == TypeKind.OID_ALIAS && a.isInteger())) {
+        if ((a.isNamedOid() && b.isInteger()) || (b.isNamedOid() && a.isInteger())) {
             return SqlType.BIGINT;
         }
         if (a.isCharacter() && b.isCharacter()) {

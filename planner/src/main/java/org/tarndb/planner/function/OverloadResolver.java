@@ -270,7 +270,7 @@ final class OverloadResolver {
         if (common == null || !common.isComparable()) {
             throw undefined();
         }
-        if (count(i -> types.get(i).kind() == TypeKind.OID_ALIAS) == 1 && count(this::isUnknown) == 0) {
+        if (count(i -> types.get(i).kind().isNamedOid()) == 1 && count(this::isUnknown) == 0) {
             return List.of(SqlType.BIGINT, SqlType.BIGINT);
         }
         boolean nested = common.kind() == TypeKind.ARRAY || common.kind() == TypeKind.ROW;

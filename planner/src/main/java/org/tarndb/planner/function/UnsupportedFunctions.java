@@ -10,10 +10,6 @@ final class UnsupportedFunctions {
     private static final Map<String, String> FEATURES = Map.of(
             "jsonpath",
             "jsonb_path_(match|\\w+_tz)|@\\?",
-            "text search",
-            "\\w+_ts(vector|query)|ts_(rank|rank_cd|headline)|setweight",
-            "text search or jsonpath matching",
-            "@@",
             "SQL/JSON",
             "json_(array|arrayagg|exists|query|scalar|serialize|value)|jsonb?_object_agg_unique\\w*",
             "geometric types",

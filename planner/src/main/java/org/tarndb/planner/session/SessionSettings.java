@@ -31,11 +31,13 @@ import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.Variables;
+import org.tarndb.planner.function.search.Configuration;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.TimeZones;
 import org.tarndb.txn.schema.OnlineDdl;
 
@@ -99,6 +101,7 @@ final class SessionSettings {
     private SessionInfo info;
     private long timeoutNanos;
     private long slowStatementNanos = -1;
+    private String textSearchConfig = "pg_catalog.english";
     private OnlineDdl onlineDdl = OnlineDdl.OFF;
     private Variables.Conflict variableConflict = Variables.Conflict.ERROR;
     private ReplicationRole replicationRole = ReplicationRole.ORIGIN;
@@ -131,6 +134,7 @@ final class SessionSettings {
                 () -> print(onlineDdl),
                 text -> onlineDdl = parse("online_ddl", text, OnlineDdl.values()));
         define("session_replication_role", "origin", () -> print(replicationRole), this::setReplicationRole);
+        define(Configuration.SETTING, textSearchConfig, () -> textSearchConfig, this::setTextSearchConfig);
         defineTransactionParameters(session.transaction());
         defineIdentityParameters(session.identity());
         defineCompatibilityParameters();
@@ -571,6 +575,14 @@ final class SessionSettings {
             session.identity().authorizer().requireAdministrator("change the logging of statements");
         }
         slowStatementNanos = nanos;
+    }
+
+    private void setTextSearchConfig(String text) {
+        try {
+            textSearchConfig = "pg_catalog." + RegconfigType.named(text);
+        } catch (TarnException e) {
+            throw invalidValue(Configuration.SETTING, text);
+        }
     }
 
     private void setSearchPath(String text) {

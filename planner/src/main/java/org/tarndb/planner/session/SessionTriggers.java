@@ -21,10 +21,8 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StoredSql;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.UserDef;
-import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.statement.TriggerEvaluator;
@@ -115,7 +113,10 @@ final class SessionTriggers implements TriggerEvaluator {
     public @Nullable Object @Nullable [] call(Catalog catalog, Call call) {
         ObjectAddress function = call.trigger().function();
         if (function == null) {
-            return suppressRedundantUpdate(call);
+            return BuiltInTriggers.call(
+                    Objects.requireNonNull(call.trigger().builtIn()),
+                    call,
+                    session.executor().currentContext());
         }
         follow(catalog);
         Routine routine = routines.get(call.trigger().id());
@@ -159,16 +160,5 @@ final class SessionTriggers implements TriggerEvaluator {
                 call.newRow() == null ? null : Arrays.asList(call.newRow()),
                 tables);
         return session.routines().call(session.executor().currentContext(), routine, new Object[0], null, data);
-    }
-
-    /** Skips an update unless it changes how some value is stored, as from 1.0 to 1.00. */
-    private static @Nullable Object @Nullable [] suppressRedundantUpdate(Call call) {
-        if (call.trigger().timing() != TriggerDef.Timing.BEFORE || call.oldRow() == null || call.newRow() == null) {
-            throw new TarnException(
-                    ErrorCode.TRIGGER_PROTOCOL_VIOLATED,
-                    TriggerDef.SUPPRESS_REDUNDANT_UPDATES + " must be fired BEFORE UPDATE and FOR EACH ROW");
-        }
-        RowLayout layout = ((TableDef) call.relation()).layout();
-        return Arrays.equals(layout.encode(call.oldRow()), layout.encode(call.newRow())) ? null : call.newRow();
     }
 }

@@ -5,10 +5,16 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.function.search.Configuration;
+import org.tarndb.planner.function.search.Dictionary;
+import org.tarndb.planner.function.search.TextParser;
+import org.tarndb.planner.function.search.TokenType;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.UserDef;
@@ -16,6 +22,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.RegconfigType;
 
 /** The views of {@code pg_catalog}. This class defines those that describe the database as a whole. */
 final class PgCatalog {
@@ -60,6 +67,7 @@ final class PgCatalog {
                                 descriptions(),
                                 TriggerViews.pgTrigger()),
                         fixedViews(),
+                        textSearchViews(),
                         PgRelationViews.all(),
                         PgConstraintViews.all(),
                         RoutineViews.inPgCatalog(),
@@ -163,6 +171,37 @@ final class PgCatalog {
                     .constants(parts[1]));
         }
         return views;
+    }
+
+    private static List<ViewBuilder<?>> textSearchViews() {
+        record Mapping(
+                NamedOid configuration,
+                TokenType type,
+                @Nullable Dictionary dictionary) {}
+        return List.of(
+                named("pg_ts_config", "cfgname", RegconfigType.CONFIGURATIONS.toArray(NamedOid[]::new))
+                        .constants("cfgnamespace oid=11, cfgowner oid=10, cfgparser oid=" + TextParser.NAME.oid()),
+                named("pg_ts_parser", "prsname", TextParser.NAME).constants("prsnamespace oid=11"),
+                view("pg_ts_dict", scan -> Dictionary.all().stream())
+                        .column("oid oid", Dictionary::oid)
+                        .column("dictname name", Dictionary::name)
+                        .constants("dictnamespace oid=11, dictowner oid=10"),
+                view(
+                                "pg_ts_config_map",
+                                scan -> RegconfigType.CONFIGURATIONS.stream()
+                                        .flatMap(name -> Stream.of(TokenType.values())
+                                                .map(type -> new Mapping(
+                                                        name,
+                                                        type,
+                                                        Configuration.of(name).dictionary(type))))
+                                        .filter(mapping -> mapping.dictionary != null))
+                        .column("mapcfg oid", mapping -> mapping.configuration.oid())
+                        .column("maptokentype int4", mapping -> mapping.type.id())
+                        .constants("mapseqno int4=1")
+                        .column(
+                                "mapdict oid",
+                                mapping -> Objects.requireNonNull(mapping.dictionary)
+                                        .oid()));
     }
 
     private static ViewBuilder<NamedOid> named(String view, String nameColumn, NamedOid... rows) {

@@ -36,6 +36,8 @@ class FunctionReferenceTest {
             Map.entry("BinaryFunctions", "Binary strings and hashes"),
             Map.entry("ArrayFunctions", "Arrays"),
             Map.entry("JsonFunctions", "JSON"),
+            Map.entry("TextSearchOperators", "Text search values"),
+            Map.entry("TextSearchFunctions", "Text search parsing"),
             Map.entry("EnumFunctions", "Enums"),
             Map.entry("SeriesFunctions", "Series"),
             Map.entry("ObjectFunctions", "Catalog objects"),

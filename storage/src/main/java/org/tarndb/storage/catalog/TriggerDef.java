@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
@@ -11,7 +12,7 @@ import org.tarndb.storage.format.Stored;
  * @param events the distinct events, in the order of their constants
  * @param columns the {@linkplain SchemaObject#columnNumber numbers} of the columns of UPDATE OF, or an empty list
  * @param condition the WHEN condition, whose columns are qualified with {@code old} or {@code new}
- * @param function the trigger function, or null for {@link #SUPPRESS_REDUNDANT_UPDATES}
+ * @param function the trigger function, or null if it is {@code builtIn}
  * @param oldTable the name of the transition table with the old rows
  * @param constraintName null unless this is a constraint trigger
  * @param referencedTableId the table in a constraint trigger's FROM clause, or 0
@@ -31,10 +32,31 @@ public record TriggerDef(
         @Stored(value = 12, nullable = true) @Nullable String constraintName,
         @Stored(13) Deferral deferral,
         @Stored(14) long referencedTableId,
-        @Stored(15) Mode mode)
+        @Stored(15) Mode mode,
+        @Stored(value = 16, nullable = true) @Nullable BuiltIn builtIn)
         implements Deferral.Constraint {
-    /** The name of the built-in trigger function. */
-    public static final String SUPPRESS_REDUNDANT_UPDATES = "suppress_redundant_updates_trigger";
+    /** The built-in trigger functions. */
+    public enum BuiltIn {
+        SUPPRESS_REDUNDANT_UPDATES_TRIGGER(1291),
+        TSVECTOR_UPDATE_TRIGGER(3752),
+        TSVECTOR_UPDATE_TRIGGER_COLUMN(3753);
+
+        private final long oid;
+
+        BuiltIn(long oid) {
+            this.oid = oid;
+        }
+
+        /** Returns the OID of the function in PostgreSQL. */
+        public long oid() {
+            return oid;
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     public enum Timing {
         BEFORE,
@@ -62,6 +84,10 @@ public record TriggerDef(
     }
 
     public TriggerDef {
+        if (function == null && builtIn == null) {
+            // Files from before the field existed
+            builtIn = BuiltIn.SUPPRESS_REDUNDANT_UPDATES_TRIGGER;
+        }
         events = events.stream().distinct().sorted().toList();
         columns = List.copyOf(columns);
         arguments = List.copyOf(arguments);
@@ -113,6 +139,7 @@ public record TriggerDef(
                 newConstraintName,
                 deferral,
                 referencedTableId,
-                newMode);
+                newMode,
+                builtIn);
     }
 }

@@ -38,11 +38,10 @@ public final class BuiltinTypes {
     private static final int DOUBLE_BITS = 53;
     private static final Map<String, TypeKind> KINDS = new HashMap<>();
     private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(\\d{1,9}))?\\)");
-    private static final Pattern UNSUPPORTED =
-            Pattern.compile("point|line|lseg|box|path|polygon|circle|tsvector|tsquery"
-                    + "|money|(sql)?xml|jsonpath|pg_lsn|[xct]id"
-                    + "|timetz|time with time zone|time_with_timezone"
-                    + "|reg(procedure|config)|(int2|oid)vector|aclitem");
+    private static final Pattern UNSUPPORTED = Pattern.compile("point|line|lseg|box|path|polygon|circle"
+            + "|money|(sql)?xml|jsonpath|pg_lsn|[xct]id"
+            + "|timetz|time with time zone|time_with_timezone"
+            + "|regdictionary|(int2|oid)vector|aclitem");
 
     static {
         for (TypeKind kind : TypeKind.values()) {

@@ -27,7 +27,7 @@ final class IntegerType extends LongType {
     @Override
     boolean canConvert(SqlType from) {
         return from.kind().isNumeric()
-                || from.kind() == TypeKind.OID_ALIAS
+                || from.kind().isNamedOid()
                 || from.kind() == TypeKind.BOOLEAN
                 || (from.kind() == TypeKind.BIT && kind() != TypeKind.SMALLINT)
                 || from.kind() == TypeKind.BYTEA;

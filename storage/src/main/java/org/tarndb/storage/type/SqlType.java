@@ -169,6 +169,9 @@ public abstract class SqlType {
             case REFCURSOR -> new RefcursorType();
             case JSON -> new JsonType();
             case JSONB -> new JsonbType();
+            case TSVECTOR -> new TsVectorType();
+            case TSQUERY -> new TsQueryType();
+            case REGCONFIG -> new RegconfigType();
             case ENUM, ARRAY, ROW -> throw new IllegalArgumentException(kind + " is not a built-in scalar type");
         };
     }

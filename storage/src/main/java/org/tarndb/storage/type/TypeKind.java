@@ -71,6 +71,12 @@ public enum TypeKind {
     REFCURSOR("refcursor", "refcursor", OBJECT, 'U', 1790, 2201, -1),
     /** {@link Json}. */
     JSONB("jsonb", "jsonb", OBJECT, 'U', 3802, 3807, -1),
+    /** {@link TsVector}. */
+    TSVECTOR("tsvector", "tsvector", OBJECT, 'U', 3614, 3643, -1),
+    /** {@link TsQuery}. */
+    TSQUERY("tsquery", "tsquery", OBJECT, 'U', 3615, 3645, -1),
+    /** {@link NamedOid}: a text search configuration. */
+    REGCONFIG("regconfig", "regconfig", OBJECT, 'N', 3734, 3735, 4),
     /** {@code Long}: one of the {@link EnumDef#keys()}. */
     ENUM("USER-DEFINED", "anyenum", LONG, 'E', 0, 0, 4),
     /** {@code List} of nullable elements, which is never modified. */
@@ -136,6 +142,11 @@ public enum TypeKind {
 
     public boolean isNumeric() {
         return isInteger() || isApproximate() || this == DECIMAL;
+    }
+
+    /** Returns whether the values are {@link NamedOid}s, which convert to and from integers. */
+    public boolean isNamedOid() {
+        return this == OID_ALIAS || this == REGCONFIG;
     }
 
     public boolean isCharacter() {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.ArrayShape;
@@ -64,6 +65,9 @@ public final class RandomValues {
             SqlType.INTERVAL,
             SqlType.JSONB,
             SqlType.array(SqlType.BOOLEAN),
+            SqlType.of(TypeKind.TSVECTOR),
+            SqlType.of(TypeKind.TSQUERY),
+            SqlType.of(TypeKind.REGCONFIG),
             SqlType.array(SqlType.TEXT),
             SqlType.array(SqlType.REAL));
 
@@ -105,9 +109,22 @@ public final class RandomValues {
             case INTERVAL -> new Interval(random.nextInt(-2, 2), 15 * random.nextInt(-4, 4), (Long) integer(64));
             case JSONB -> json();
             case ARRAY -> array(type.element());
+            case TSVECTOR -> type.parse(words(" ", "", ":1", ":2A", ":1,16383C"), ZoneOffset.UTC);
+            case TSQUERY -> type.parse(words(pick("&", "|", "<->", "<2>!"), "", ":*", ":AC"), ZoneOffset.UTC);
+            case REGCONFIG -> type.parse(pick("simple", "english", "german"), ZoneOffset.UTC);
             case UUID -> new UUID((Long) integer(64), (Long) integer(64));
             default -> throw new IllegalArgumentException();
         };
+    }
+
+    private String pick(String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    private String words(String separator, String... suffixes) {
+        return Stream.generate(() -> pick("a", "ab", "b", "é") + pick(suffixes))
+                .limit(random.nextInt(4))
+                .collect(Collectors.joining(separator));
     }
 
     private Inet inet() {

@@ -1,6 +1,7 @@
 package org.tarndb.txn.statement;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -13,6 +14,7 @@ public interface TriggerEvaluator {
      * One call of a trigger function. Rows are arrays of values in internal form, which must not be modified.
      *
      * @param inAction whether a referential action is running, which PostgreSQL counts as a trigger
+     * @param assigned the ordinals of the columns that an update assigns; empty for an AFTER trigger
      */
     @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
     record Call(
@@ -23,8 +25,8 @@ public interface TriggerEvaluator {
             @Nullable Object @Nullable [] newRow,
             Iterable<List<@Nullable Object>> oldRows,
             Iterable<List<@Nullable Object>> newRows,
-
-            boolean inAction) {}
+            boolean inAction,
+            Set<Integer> assigned) {}
 
     long currentUserId();
 

@@ -2,6 +2,7 @@ package org.tarndb.txn.trigger;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Deferral;
@@ -145,7 +146,7 @@ public record DeferredTriggers(RunningStatement statement) {
         TriggerDef.Event event = trigger.events().get(value.getInt());
         long userId = value.getVarint();
         TriggerEvaluator.Call call = new TriggerEvaluator.Call(
-                table, trigger, event, row(table, value), row(table, value), List.of(), List.of(), false);
+                table, trigger, event, row(table, value), row(table, value), List.of(), List.of(), false, Set.of());
         TriggerEvaluator evaluator = statement.transaction().evaluator().triggers();
         evaluator.runAs(userId, () -> evaluator.call(statement.catalog(), call));
     }

@@ -144,6 +144,7 @@ public final class StatementTriggers {
     public final class Operation {
         private final SchemaObject relation;
         private final Event event;
+        private final Set<Integer> assigned;
         private final @Nullable Long userId;
         private final List<TriggerDef> beforeStatement = new ArrayList<>();
         private final List<TriggerDef> beforeRow = new ArrayList<>();
@@ -157,6 +158,7 @@ public final class StatementTriggers {
         private Operation(SchemaObject relation, Event event, Set<Integer> assigned, boolean isAction) {
             this.relation = relation;
             this.event = event;
+            this.assigned = assigned;
             this.userId = isAction
                     ? statement
                             .catalog()
@@ -265,7 +267,7 @@ public final class StatementTriggers {
                 TriggerDef trigger, @Nullable Object @Nullable [] oldRow, @Nullable Object @Nullable [] newRow) {
             return evaluator.call(
                     statement.catalog(),
-                    new Call(relation, trigger, event, oldRow, newRow, List.of(), List.of(), userId != null));
+                    new Call(relation, trigger, event, oldRow, newRow, List.of(), List.of(), userId != null, assigned));
         }
 
         /** Queues the AFTER ROW triggers. Must directly follow each write to a table. */
@@ -315,7 +317,8 @@ public final class StatementTriggers {
                             valuesOf(item.getOrNull(1)),
                             transitionTable(own, 0),
                             transitionTable(own, 1),
-                            false);
+                            false,
+                            Set.of());
                     if (userId == null) {
                         evaluator.call(statement.catalog(), call);
                     } else {

@@ -117,7 +117,8 @@ public final class TriggerCommands {
                         node.constraint() ? name : null,
                         ConstraintSpecs.deferral(node.deferrability()),
                         referenced == null ? 0 : referenced.id(),
-                        TriggerDef.Mode.ORIGIN));
+                        TriggerDef.Mode.ORIGIN,
+                        function == null ? builtIn() : null));
     }
 
     private void reject(boolean invalid, ErrorCode code, String message) {
@@ -230,11 +231,18 @@ public final class TriggerCommands {
         return sql;
     }
 
-    /** Resolves and locks the trigger function. Returns null for the built-in one. */
+    private TriggerDef.@Nullable BuiltIn builtIn() {
+        return Stream.of(TriggerDef.BuiltIn.values())
+                .filter(function -> node.function().toString().matches("(pg_catalog\\.)?" + function))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Resolves and locks the trigger function. Returns null for a built-in one. */
     private @Nullable ObjectAddress function() {
         QualifiedName name = node.function();
         RoutineDef function = Routines.find(ddl.names(), name, List.of());
-        if (function == null && name.toString().matches("(pg_catalog\\.)?" + TriggerDef.SUPPRESS_REDUNDANT_UPDATES)) {
+        if (function == null && builtIn() != null) {
             return null;
         }
         if (function == null) {

@@ -25,6 +25,8 @@ public final class BuiltinFunctions {
             new ArrayFunctions(),
             new JsonFunctions(),
             new EnumFunctions(),
+            new TextSearchOperators(),
+            new TextSearchFunctions(),
             new RangeFunctions(),
             new SeriesFunctions(),
             new ObjectFunctions(),

@@ -29,7 +29,7 @@ public final class OperatorClasses {
 
     /** The classes of inverted indexes that need no extension. */
     private static final List<OperatorClass> BUILT_IN =
-            List.of(new Elements(), JsonbOperatorClass.NAMES, JsonbOperatorClass.PATHS);
+            List.of(new Elements(), JsonbOperatorClass.NAMES, JsonbOperatorClass.PATHS, new TsVectorOperatorClass());
 
     /** The {@linkplain #family families} that have a distance. */
     private static final String NUMERIC_FAMILIES =
