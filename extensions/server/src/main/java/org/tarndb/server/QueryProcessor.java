@@ -207,6 +207,9 @@ final class QueryProcessor {
         for (Iterator<StatementText> statements = remote.split(query).iterator(); statements.hasNext(); ) {
             StatementText text = statements.next();
             statementOffset = text.offset();
+            if (statements.hasNext()) {
+                remote.beginStatementList();
+            }
             tag = runSimple(text.sql(), !statements.hasNext());
             if (statements.hasNext()) {
                 out.commandComplete(tag);

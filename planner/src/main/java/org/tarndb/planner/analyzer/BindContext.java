@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.Volatility;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.EnumSet;
@@ -22,7 +23,6 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.Routine;
@@ -83,7 +83,7 @@ public final class BindContext {
     /** The context of the statement into which this one's function body is inlined, or this context. */
     private BindContext root = this;
 
-    private final Set<RoutineDef.Volatility> called = EnumSet.noneOf(RoutineDef.Volatility.class);
+    private final Set<Volatility> called = EnumSet.noneOf(Volatility.class);
     private boolean isIndex;
     private int inlinedBodies;
     private List<Long> inlining = List.of();
@@ -295,7 +295,7 @@ public final class BindContext {
     }
 
     /** Returns whether the statement calls a stored function of some volatility that has not been inlined. */
-    public boolean calls(RoutineDef.Volatility volatility) {
+    public boolean calls(Volatility volatility) {
         return called.contains(volatility);
     }
 

@@ -21,10 +21,14 @@ public final class ExpressionDomains {
 
     /** Records the domain of an expression and returns its bound form. */
     Expr set(Expression node, @Nullable Use domain, Expr bound) {
+        set(node, domain);
+        return bound;
+    }
+
+    void set(Expression node, @Nullable Use domain) {
         if (domain != null || domains.containsKey(node)) {
             domains.put(node, domain);
         }
-        return bound;
     }
 
     /** Returns the domain of a construct such as CASE or UNION, which has one only if all its alternatives do. */

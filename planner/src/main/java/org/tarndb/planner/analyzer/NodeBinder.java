@@ -143,7 +143,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     private Expr withDomain(Expression node, String function, List<Expression> arguments, Expr call) {
         RoutineDef stored = node instanceof FunctionCall named ? coercer.routineOf(named.name()) : null;
         if (stored != null) {
-            return domains.set(node, stored.result().value().domain(), call);
+            return call; // RoutineBinder has recorded the domain.
         }
         return domains.set(
                 node,

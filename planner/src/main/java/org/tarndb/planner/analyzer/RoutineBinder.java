@@ -1,5 +1,10 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.planner.expr.Let;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.plpgsql.PlStatement;
+import org.tarndb.storage.catalog.Volatility;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -64,7 +69,6 @@ public final class RoutineBinder {
     private static final Set<String> CONSTRUCTS = Set.of("coalesce", "greatest", "least", "nullif", "grouping");
 
     private static final int MAX_INLINED_NODES = 1000;
-    private static final Pattern SOLE_RETURN = Pattern.compile("(?is)begin\\s++return\\b(.*)");
 
     /**
      * A resolved call.
@@ -215,7 +219,7 @@ public final class RoutineBinder {
         positions.stream()
                 .skip(values.size())
                 .forEach(position -> all.add(bindDefault(definition.parameters().get(position), context)));
-        Routine routine = match.instantiate(Exprs.types(all));
+        Routine routine = withDomains(withDomains(match.instantiate(Exprs.types(all)), match, all, false), match, all, true);
         List<Expression> nodes = values(node);
         SortedMap<Integer, List<Expr>> byParameter = new TreeMap<>();
         for (int i = 0; i < all.size(); i++) {
@@ -240,7 +244,27 @@ public final class RoutineBinder {
                 arguments.add(isExpanded(match, position) ? context.call("array", converted) : converted.get(0)));
         context.coercer().setRoutine(node.name(), definition);
         context.privileges().addCall(definition);
+        context.domains().set(node, routine.result().domain());
         return new Bound(routine, arguments, positions.subList(0, values.size()));
+    }
+
+    /** Gives one family of polymorphic types a domain, if all its typed arguments have that domain. */
+    private Routine withDomains(Routine routine, RoutineMatch match, List<Expr> values, boolean compatible) {
+        List<Expression> nodes = values(node);
+        List<DomainDef.@Nullable Use> domains = new ArrayList<>();
+        for (int i = 0; i < values.size(); i++) {
+            int position = match.positions().get(i);
+            PseudoType pseudo = routine.definition().parameters().get(position).pseudo();
+            if (pseudo != null
+                    && pseudo.isPolymorphic()
+                    && pseudo.isCompatible() == compatible
+                    && !Coercer.isUnknown(values.get(i))) {
+                DomainDef.Use domain = i < nodes.size() ? context.domains().of(nodes.get(i)) : null;
+                domains.add(pseudo.isArray() && !isExpanded(match, position) ? ExpressionDomains.element(domain, false) : domain);
+            }
+        }
+        DomainDef.Use common = ExpressionDomains.common(domains.stream());
+        return common == null ? routine : routine.withDomain(common, compatible);
     }
 
     private static boolean isExpanded(RoutineMatch match, int position) {
@@ -306,20 +330,28 @@ public final class RoutineBinder {
         }
     }
 
+    /** Returns the only statement of an SQL body, or the query of a PL/pgSQL body that only returns it. Otherwise null. */
+    private static @Nullable Statement soleStatement(RoutineDef definition) {
+        String text = definition.body().text();
+        if (definition.language().equals(RoutineDef.SQL)) {
+            List<ScriptStatement> statements = ScriptSplitter.split(text);
+            return statements.size() == 1 ? new SqlParser().parse(statements.get(0).text()) : null;
+        }
+        PlStatement.Block block = new SqlParser().parseProgram(text, () -> {}).block();
+        return block.declarations().isEmpty()
+                        && block.handlers().isEmpty()
+                        && definition.outputs().isEmpty()
+                        && block.body().size() == 1
+                        && block.body().get(0) instanceof PlStatement.Return result
+                        && !result.next()
+                        && result.value() != null
+                ? result.value().statement()
+                : null;
+    }
+
     /** Returns the expression of a body that only selects or returns one expression, or null for any other body. */
     private static @Nullable Expression soleExpression(RoutineDef definition) {
-        List<ScriptStatement> statements =
-                ScriptSplitter.split(definition.body().text());
-        if (!definition.language().equals(RoutineDef.SQL)) {
-            Matcher value = statements.size() == 2 && statements.get(1).text().equalsIgnoreCase("end")
-                    ? SOLE_RETURN.matcher(statements.get(0).text())
-                    : null;
-            return value != null && value.matches() && definition.outputs().isEmpty()
-                    ? new SqlParser().parseExpression(value.group(1))
-                    : null;
-        }
-        if (statements.size() != 1
-                || !(new SqlParser().parse(statements.get(0).text()) instanceof Select select)
+        if (!(soleStatement(definition) instanceof Select select)
                 || select.items().size() != 1
                 || !(select.items().get(0) instanceof SelectItem.SelectExpression item)) {
             return null;
@@ -342,7 +374,7 @@ public final class RoutineBinder {
         RoutineDef definition = routine.definition();
         List<ColumnDef> inputs = routine.inputs();
         if ((!definition.language().equals(RoutineDef.SQL)
-                        && definition.volatility() != RoutineDef.Volatility.IMMUTABLE)
+                        && definition.volatility() != Volatility.IMMUTABLE)
                 || definition.attributes().securityDefiner() // Even its names are resolved as its owner.
                 || !Set.of("search_path")
                         .containsAll(definition.attributes().settings().keySet())
@@ -388,12 +420,13 @@ public final class RoutineBinder {
         if (changesSession && Exprs.contains(body, RoutineBinder::isStoredCall)) {
             return null;
         }
-        if (changesSession || definition.volatility() == RoutineDef.Volatility.IMMUTABLE
+        if (changesSession || definition.volatility() == Volatility.IMMUTABLE
                 ? Exprs.dependsOnSession(body)
-                : definition.volatility() == RoutineDef.Volatility.STABLE && Exprs.isVolatile(body)) {
+                : definition.volatility() == Volatility.STABLE && Exprs.isVolatile(body)) {
             return null;
         }
         List<Expr> nullTests = new ArrayList<>();
+        List<Expr> forced = new ArrayList<>();
         int[] uses = new int[arguments.size()];
         Exprs.forEach(body, part -> {
             if (part instanceof ColumnRef column) {
@@ -407,6 +440,11 @@ public final class RoutineBinder {
                 nullTests.add(Call.of(Intrinsic.IS_NULL, SqlType.BOOLEAN, argument));
                 uses[i]++;
             }
+            // PostgreSQL never inlines PL/pgSQL, so an argument raises its error even if the body does not need it.
+            if (!definition.language().equals(RoutineDef.SQL) && Exprs.canFail(argument) && !isStrictIn(body, i)) {
+                forced.add(argument);
+                uses[i]++;
+            }
             if (uses[i] == 0
                     ? context.hasVirtualColumns() && Exprs.usesColumns(argument)
                     : uses[i] > 1 && Exprs.contains(argument, RoutineBinder::isExpensive)) {
@@ -418,12 +456,14 @@ public final class RoutineBinder {
             return null;
         }
         Expr result = Exprs.replaceColumns(body, column -> arguments.get(column.index()));
-        return nullTests.isEmpty()
-                ? result
-                : new Case(
-                        List.of(new Case.When(Logical.or(nullTests), Literal.ofNull(body.type()))),
-                        result,
-                        body.type());
+        if (!nullTests.isEmpty()) {
+            result = new Case(
+                    List.of(new Case.When(Logical.or(nullTests), Literal.ofNull(body.type()))), result, body.type());
+        }
+        for (int i = forced.size() - 1; i >= 0; i--) {
+            result = new Let(forced.get(i), result);
+        }
+        return result;
     }
 
     /** Returns whether an expression is NULL whenever a column is. */

@@ -19,6 +19,11 @@ public interface PreparedSql {
         return true;
     }
 
+    /** Returns whether the statement is a query that modifies no rows itself. It may lock rows and call any function. */
+    default boolean isSelect() {
+        return false;
+    }
+
     /** Returns the result columns, which are empty unless the statement is a {@link StatementKind#QUERY}. */
     List<ResultColumn> columns();
 

@@ -64,6 +64,9 @@ public interface RemoteSession extends AutoCloseable {
     /** Closes a portal if it exists. */
     void closePortal(String name);
 
+    /** Announces a query message with several statements. Until {@link #sync}, no procedure can end the transaction. */
+    void beginStatementList();
+
     /**
      * Starts or resumes a portal, after which the caller reads its rows. Outside a transaction block, the statement
      * joins the implicit transaction that {@link #sync} commits.

@@ -108,7 +108,7 @@ public final class PgObjects {
                         new PgType(type.oid(), name, type.type(), type.length(), type.arrayOid(), null, null)));
             }
             for (PseudoType type : PseudoType.values()) {
-                if (type != PseudoType.RECORD) {
+                if (type != PseudoType.RECORD && type != PseudoType.VOID) {
                     ObjectName name = new ObjectName(Catalog.PG_CATALOG, type.sqlName());
                     int length = type.isArray() || type.isRange() ? -1 : 4;
                     types.add(new PgType(type.oid(), name, SqlType.UNKNOWN, length, 0, null, null));

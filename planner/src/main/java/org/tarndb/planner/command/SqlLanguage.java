@@ -1,5 +1,7 @@
 package org.tarndb.planner.command;
 
+import org.tarndb.planner.api.ListRows;
+import java.util.Objects;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
@@ -68,6 +70,28 @@ public final class SqlLanguage implements RoutineLanguage {
 
         @Override
         public @Nullable Object invoke(Invocation call) {
+            Consumer<@Nullable Object> set = call.rows();
+            @Nullable Object[] result = new @Nullable Object[1];
+            PendingRows rows = start(call, set == null ? 1 : 0, set == null ? value -> result[0] = value : set);
+            if (rows != null) {
+                try {
+                    for (boolean more = true; more; ) {
+                        more = rows.advance() && set != null;
+                    }
+                } finally {
+                    rows.close().run();
+                }
+            }
+            return result[0];
+        }
+
+        @Override
+        public @Nullable PendingRows open(Invocation call) {
+            return start(call, NestedStatements.ON_DEMAND, Objects.requireNonNull(call.rows()));
+        }
+
+        /** Runs the statements, but leaves the rows of the last one unread. Returns null if it has none. */
+        private @Nullable PendingRows start(Invocation call, long maxRows, Consumer<@Nullable Object> results) {
             Parameters values = new Parameters(inputs.size());
             for (int i = 0; i < inputs.size(); i++) {
                 values.set(i, inputs.get(i).type(), call.arguments()[i]);
@@ -76,40 +100,54 @@ public final class SqlLanguage implements RoutineLanguage {
             if (texts.isEmpty() && hasResult) {
                 Routines.returnsFields(routine, List.of());
             }
-            Object result = null;
+            NestedStatements statements = call.context().statements();
             for (int i = 0; i < texts.size(); i++) {
                 try {
-                    result = run(i, values, call, hasResult && i == texts.size() - 1);
+                    PreparedSql statement = prepared[i];
+                    if (statement == null) {
+                        statement = statements.prepare(texts.get(i).text(), variables);
+                        prepared[i] = statement;
+                    }
+                    if (hasResult && i == texts.size() - 1) {
+                        return pending(
+                                statements.execute(statement, values, routine.isReadOnly(), maxRows).rows(), call, results);
+                    }
+                    try (Rows rows = statements.execute(statement, values, routine.isReadOnly(), 0).rows()) {
+                        while (rows != null && rows.next()) {
+                            call.context().cancellation().throwIfCancelled();
+                        }
+                    }
                 } catch (TarnException e) {
-                    throw e.withContext(describe(routine.definition()) + " statement " + (i + 1));
+                    throw inStatement(e, i + 1);
                 }
             }
-            return result;
+            return null;
         }
 
-        private @Nullable Object run(int index, Parameters values, Invocation call, boolean isResult) {
-            NestedStatements statements = call.context().statements();
-            PreparedSql statement = prepared[index];
-            if (statement == null) {
-                statement = statements.prepare(texts.get(index).text(), variables);
-                prepared[index] = statement;
-            }
-            Consumer<@Nullable Object> set = call.rows();
-            try (Rows rows = statements
-                    .execute(statement, values, routine.isReadOnly(), isResult && set == null ? 1 : 0)
-                    .rows()) {
-                boolean fields = isResult && Routines.returnsFields(routine, rows == null ? List.of() : rows.columns());
-                while (rows != null && rows.next()) {
-                    if (isResult) {
-                        Object value =
-                                read(rows, fields, call.context().session().zone());
-                        if (set == null) {
-                            return value;
-                        }
-                        set.accept(value);
-                    }
-                }
-                return null;
+        private TarnException inStatement(TarnException error, int number) {
+            return error.withContext(describe(routine.definition()) + " statement " + number);
+        }
+
+        private PendingRows pending(@Nullable Rows result, Invocation call, Consumer<@Nullable Object> results) {
+            Rows rows = result == null ? new ListRows(List.of(), List.of()) : result;
+            try {
+                boolean fields = Routines.returnsFields(routine, rows.columns());
+                return new PendingRows(
+                        () -> {
+                            try {
+                                boolean found = rows.next();
+                                if (found) {
+                                    results.accept(read(rows, fields, call.context().session().zone()));
+                                }
+                                return found;
+                            } catch (TarnException e) {
+                                throw inStatement(e, texts.size());
+                            }
+                        },
+                        rows::close);
+            } catch (TarnException e) {
+                rows.close();
+                throw e;
             }
         }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.storage.catalog.Volatility;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
@@ -100,7 +101,7 @@ public final class RowExpressionBinder {
 
     private BoundRowExpression requireImmutable(Expr expr) {
         Exprs.forEach(expr, part -> {
-            if (part instanceof Call call && call.function().volatility() != Function.Volatility.IMMUTABLE) {
+            if (part instanceof Call call && call.function().volatility() != Volatility.IMMUTABLE) {
                 throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
                         .withDetail("Function " + call.function().sqlName()
                                 + " can return different results for the same row.");
@@ -115,7 +116,7 @@ public final class RowExpressionBinder {
             }
             if (part instanceof CastExpr cast
                     && !(cast.operand() instanceof Literal)
-                    && Coercions.volatility(cast.operand().type(), cast.type()) != Function.Volatility.IMMUTABLE) {
+                    && Coercions.volatility(cast.operand().type(), cast.type()) != Volatility.IMMUTABLE) {
                 throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
                         .withDetail(
                                 "The cast from " + cast.operand().type() + " to " + cast.type() + " is not immutable.");

@@ -48,6 +48,7 @@ public final class ExecutionContext implements PooledContext {
         private @Nullable Map<Integer, RowSpool> workTables;
         private long rowGoal = Long.MAX_VALUE;
         private boolean orderSensitive;
+        private boolean onDemand;
         private @Nullable Map<Plan, Object> shared;
         private final List<Runnable> sharedCleanup = new ArrayList<>();
         private @Nullable StatementScope scope;
@@ -168,15 +169,29 @@ public final class ExecutionContext implements PooledContext {
     /**
      * Returns how many rows an operator may evaluate some expressions for at a time. PostgreSQL passes each row through
      * the whole plan before it starts the next. Where a volatile function can reveal this, the limit is one row.
+     * The same applies to an expression that can fail for a row that the caller may never ask for.
      */
     public int batchRows(List<CompiledExpr> expressions) {
         for (CompiledExpr expression : expressions) {
-            if (expression.isOrderSensitive(this)) {
-                bindings.orderSensitive = true;
+            if (expression.isOrderSensitive(this) || (bindings.onDemand && expression.canFail())) {
+                setOrderSensitive();
                 return 1;
             }
         }
         return Batch.CAPACITY;
+    }
+
+    /** Returns whether the reader of an operator that opens now may stop at any row, and must not see later errors. */
+    public boolean isOnDemand() {
+        return bindings.onDemand;
+    }
+
+    void setOnDemand(boolean onDemand) {
+        bindings.onDemand = onDemand;
+    }
+
+    public void setOrderSensitive() {
+        bindings.orderSensitive = true;
     }
 
     /** Returns whether some operator works row by row, so that others must not read ahead to fill a batch. */

@@ -19,12 +19,23 @@ public interface Plan {
 
     /** Starts executing this node. The caller must close the operator, even after an error. */
     default Operator open(ExecutionContext context) {
+        if (context.isOnDemand() && this instanceof Blocking) {
+            context.setOnDemand(false);
+            try {
+                return open(context);
+            } finally {
+                context.setOnDemand(true);
+            }
+        }
         Profile profile = context.profile();
         return profile == null ? createOperator(context) : profile.open(this, context);
     }
 
     /** Implements {@link #open}, which callers use so that EXPLAIN ANALYZE sees every node. */
     Operator createOperator(ExecutionContext context);
+
+    /** A node that reads its input in bulk, however few of its own rows are needed. */
+    interface Blocking extends Plan {}
 
     /** A node that returns every row of its inputs, which have the same column types. */
     interface Union extends Plan {

@@ -25,9 +25,37 @@ public final class PlanRows implements Rows {
 
     /** Opens a plan. {@code columns} must have one entry per output column. */
     public PlanRows(Plan plan, List<ResultColumn> columns, ExecutionContext context) {
+        this(plan.open(context), columns, context.cancellation());
+    }
+
+    private PlanRows(Operator operator, List<ResultColumn> columns, Cancellation cancellation) {
         this.columns = columns;
-        this.cancellation = context.cancellation();
-        this.operator = plan.open(context);
+        this.cancellation = cancellation;
+        this.operator = operator;
+    }
+
+    /** Returns a result whose errors and side effects occur only when their row is read. That includes opening the plan. */
+    public static PlanRows onDemand(Plan plan, List<ResultColumn> columns, ExecutionContext context) {
+        context.setOnDemand(true);
+        Operator deferred = new Operator() {
+            private @Nullable Operator opened;
+
+            @Override
+            public @Nullable Batch next() {
+                if (opened == null) {
+                    opened = plan.open(context);
+                }
+                return opened.next();
+            }
+
+            @Override
+            public void close() {
+                if (opened != null) {
+                    opened.close();
+                }
+            }
+        };
+        return new PlanRows(deferred, columns, context.cancellation());
     }
 
     @Override

@@ -1,10 +1,10 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.storage.catalog.Volatility;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -22,6 +22,7 @@ public abstract class CompiledExpr {
     private final Expr source;
     // Computed on first use. A race only repeats the computation.
     private @Nullable Boolean largeValues;
+    private @Nullable Boolean canFail;
     private @Nullable List<Integer> inputColumns;
     private @Nullable Sensitivity sensitivity;
 
@@ -118,6 +119,16 @@ public abstract class CompiledExpr {
         if (known == null) {
             known = Exprs.contains(source, CompiledExpr::allocatesLargeValue);
             largeValues = known;
+        }
+        return known;
+    }
+
+    /** See {@link Exprs#canFail}. */
+    public final boolean canFail() {
+        Boolean known = canFail;
+        if (known == null) {
+            known = Exprs.canFail(source);
+            canFail = known;
         }
         return known;
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -16,7 +17,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
-import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
@@ -24,6 +24,8 @@ import org.tarndb.storage.type.TypeKind;
 
 /** Utilities for traversing and rewriting expressions. */
 public final class Exprs {
+    private static final Set<String> LIKE_OPERATORS = Set.of("~~", "~~*", "!~~", "!~~*");
+
     private Exprs() {}
 
     public static List<Expr> children(Expr expr) {
@@ -145,6 +147,31 @@ public final class Exprs {
 
     public static boolean usesColumns(Expr expr) {
         return contains(expr, ColumnRef.class::isInstance);
+    }
+
+    /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
+    public static boolean canFail(Expr expr) {
+        return contains(expr, Exprs::nodeCanFail);
+    }
+
+    /** Applies the test of {@link #canFail} to a node, ignoring its children. */
+    public static boolean nodeCanFail(Expr node) {
+        if (node instanceof CastExpr cast) {
+            return !cast.preservesValues();
+        }
+        if (!(node instanceof Call call)) {
+            return node instanceof Subquery
+                    || node instanceof DomainCheck
+                    || (node instanceof AnyElement any && !any.isEquality());
+        }
+        if (!(call.function() instanceof Intrinsic operator)) {
+            return !(LIKE_OPERATORS.contains(call.function().sqlName())
+                    && call.arguments().get(1) instanceof Literal);
+        }
+        // Exact arithmetic overflows only beyond 131,072 digits.
+        return call.type().kind() == TypeKind.DECIMAL
+                ? operator == Intrinsic.DIVIDE || operator == Intrinsic.MODULO
+                : call.type().kind() != TypeKind.BOOLEAN;
     }
 
     public static boolean isVolatile(Expr expr) {

@@ -1,9 +1,9 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.storage.catalog.Volatility;
 import java.util.Collections;
 import java.util.List;
 import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.Representation;

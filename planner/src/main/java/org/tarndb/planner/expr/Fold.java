@@ -1,11 +1,11 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.storage.catalog.Volatility;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;

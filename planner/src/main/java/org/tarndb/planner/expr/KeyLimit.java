@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.storage.catalog.Volatility;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -7,7 +8,6 @@ import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.pattern.LikePattern;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.storage.catalog.Volatility;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;

@@ -1,10 +1,10 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.Function.NullPolicy;
-import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.FunctionDefinition.Kind;
 
 /**

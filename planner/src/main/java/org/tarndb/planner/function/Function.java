@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.catalog.Volatility;
 /** A function or operator that an expression can call. Built-in ones are compared by identity. */
 public sealed interface Function permits Intrinsic, FunctionDefinition {
     /** The conditions under which a function returns NULL. */
@@ -17,16 +18,6 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
         public boolean isStrict() {
             return this == STRICT || this == STRICT_NULLABLE;
         }
-    }
-
-    /** The function volatility categories, as in PostgreSQL. */
-    enum Volatility {
-        /** Always returns the same result for the same arguments. */
-        IMMUTABLE,
-        /** Returns the same result for the same arguments within one statement. */
-        STABLE,
-        /** May return a different result on each call. */
-        VOLATILE
     }
 
     /** The state that a function reads besides its arguments. Each constant includes the earlier ones. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class FunctionDefinition implements Function {
         ScalarFunction call = a -> a.context().statements().call(routine, a.toArray(), null, null);
         Declaration declaration = new Declaration(stored.returnsSet() ? Kind.SET_RETURNING : Kind.SCALAR, "", "", call);
         declaration.nullPolicy = stored.attributes().strict() ? NullPolicy.STRICT_NULLABLE : NullPolicy.NULLABLE;
-        declaration.volatility = Volatility.valueOf(stored.volatility().name());
+        declaration.volatility = stored.volatility();
         declaration.input = Input.SESSION;
         return new FunctionDefinition(
                 new Signature(PgNames.qualified(stored.name()), List.of(), 0, false, List.of()), declaration, routine);

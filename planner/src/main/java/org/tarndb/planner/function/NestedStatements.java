@@ -18,6 +18,9 @@ import org.tarndb.storage.error.TarnException;
  * cancellation and timeout. Must be used on the session's thread.
  */
 public interface NestedStatements {
+    /** The row limit of a query that computes each row only when the caller reads it. */
+    long ON_DEMAND = -1;
+
     /**
      * Executes one statement that sees all changes of the transaction so far, as in a volatile function. The caller must
      * close the rows. It may catch an error only through {@link #atomically}.
@@ -39,7 +42,8 @@ public interface NestedStatements {
      * Executes a prepared statement like {@link #execute(String, Parameters)} or {@link #executeReadOnly}.
      *
      * @param values the values of the variables, which must not change while the rows are open
-     * @param maxRows the number of rows that the caller reads at most, or 0. Later rows have no side effects.
+     * @param maxRows the number of rows that the caller reads at most, 0 for all, or {@link #ON_DEMAND}. Later rows
+     *     have no side effects and raise no errors.
      */
     Result execute(PreparedSql statement, Parameters values, boolean readOnly, long maxRows);
 
@@ -54,6 +58,13 @@ public interface NestedStatements {
             @Nullable Object[] arguments,
             @Nullable Consumer<@Nullable Object> rows,
             RoutineLanguage.@Nullable TriggerData trigger);
+
+    /** Calls a set-returning routine like {@link #call}. Returns the rows that it has left for later, or null. */
+    RoutineLanguage.@Nullable PendingRows open(
+            Routine routine, @Nullable Object[] arguments, Consumer<@Nullable Object> rows);
+
+    /** Returns whether {@link #endTransaction} is allowed. */
+    boolean canEndTransaction();
 
     /**
      * Commits or rolls back. Later nested statements run in a new transaction.
@@ -104,6 +115,9 @@ public interface NestedStatements {
     /** An open cursor. Row 0 precedes the first row, and another such position follows the last. */
     interface Cursor {
         List<ResultColumn> columns();
+
+        /** See {@link PreparedSql#isSelect}. */
+        boolean isSelect();
 
         long position();
 

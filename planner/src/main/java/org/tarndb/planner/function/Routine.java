@@ -1,5 +1,8 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -19,7 +22,7 @@ import org.tarndb.storage.type.SqlType;
  *
  * @param parameters the name and the actual type of each parameter of the definition
  * @param result the type of the result, or of each row of a set. It is that of the only output parameter, a row of
- *     several, text for {@code void}, and {@link ResolvedCall#UNDEFINED_RECORD} for a record of unknown fields.
+ *     several, or {@link ResolvedCall#UNDEFINED_RECORD} for a record of unknown fields.
  * @param table the table or view of a trigger, or null
  */
 public record Routine(
@@ -29,12 +32,16 @@ public record Routine(
         @Nullable SchemaObject table) {
 
     /** Creates a routine whose polymorphic and record parameters get their types from a function of their position. */
-    static Routine of(RoutineDef definition, BiFunction<Parameter, Integer, SqlType> actualTypes) {
+    static Routine instantiate(RoutineDef definition, BiFunction<Parameter, Integer, SqlType> actualTypes) {
+        return of(definition, (parameter, position) -> resolve(parameter, position, actualTypes));
+    }
+
+    private static Routine of(RoutineDef definition, BiFunction<Parameter, Integer, ColumnDef> values) {
         List<ColumnDef> parameters = new ArrayList<>();
         List<SqlType.Field> fields = new ArrayList<>();
         ColumnDef result = null;
         for (Parameter parameter : definition.parameters()) {
-            ColumnDef value = resolve(parameter, parameters.size(), actualTypes);
+            ColumnDef value = values.apply(parameter, parameters.size());
             parameters.add(value);
             if (parameter.mode().isOutput()) {
                 String name = value.name().isEmpty() ? "column" + (fields.size() + 1) : value.name();
@@ -45,7 +52,7 @@ public record Routine(
         return new Routine(
                 definition,
                 List.copyOf(parameters),
-                result != null ? result : resolve(definition.result(), -1, actualTypes),
+                result != null ? result : values.apply(definition.result(), -1),
                 null);
     }
 
@@ -56,12 +63,12 @@ public record Routine(
             return value;
         }
         return value.withType(
-                parameter.pseudo() == PseudoType.VOID ? SqlType.TEXT : actualTypes.apply(parameter, position));
+                parameter.pseudo() == PseudoType.VOID ? SqlType.VOID : actualTypes.apply(parameter, position));
     }
 
     /** Creates a routine with its declared types, which must not be polymorphic. */
     public static Routine of(RoutineDef definition) {
-        return of(definition, (parameter, position) -> ResolvedCall.UNDEFINED_RECORD);
+        return instantiate(definition, (parameter, position) -> ResolvedCall.UNDEFINED_RECORD);
     }
 
     public static Routine ofTrigger(RoutineDef definition, SchemaObject table) {
@@ -79,6 +86,23 @@ public record Routine(
         return new Routine(definition, parameters.stream().map(collated).toList(), collated.apply(result), table);
     }
 
+    /** Returns a copy whose polymorphic types of one family stand for a domain, or for an array of it. */
+    public Routine withDomain(DomainDef.Use domain, boolean compatible) {
+        SqlType base = domain.definition().value().type();
+        return of(definition, (parameter, position) -> {
+            ColumnDef value = position < 0 ? result : parameters.get(position);
+            PseudoType pseudo = parameter.pseudo();
+            if (pseudo == null || !pseudo.isPolymorphic() || pseudo.isCompatible() != compatible) {
+                return value;
+            }
+            boolean array = domain.array() || pseudo.isArray();
+            return array && base.kind() == TypeKind.ARRAY
+                    ? value
+                    : value.withType(array ? SqlType.array(base) : base)
+                            .withDomain(new DomainDef.Use(domain.definition(), array));
+        });
+    }
+
     public List<ColumnDef> inputs() {
         return IntStream.range(0, parameters.size())
                 .filter(i -> definition.parameters().get(i).mode().isInput())
@@ -88,7 +112,16 @@ public record Routine(
 
     /** Returns whether the statements of the body must use their caller's read snapshot, and cannot write. */
     public boolean isReadOnly() {
-        return definition.volatility() != RoutineDef.Volatility.VOLATILE;
+        return definition.volatility() != Volatility.VOLATILE;
+    }
+
+    /** Returns whether the declaration allows a call in FROM to be treated as a subquery. */
+    public boolean isInlinableSet() {
+        return definition.returnsSet()
+                && definition.language().equals(RoutineDef.SQL)
+                && isReadOnly()
+                && !definition.attributes().strict()
+                && !definition.attributes().changesSession();
     }
 
     /** Returns whether the result is a record whose fields the call does not specify. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import java.util.function.BooleanSupplier;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -26,6 +27,20 @@ public interface RoutineLanguage {
          */
         @Nullable
         Object invoke(Invocation call);
+
+        /** Starts a set-returning routine. Returns the rows that it has left for later, or null. */
+        default @Nullable PendingRows open(Invocation call) {
+            invoke(call);
+            return null;
+        }
+    }
+
+    /** The rows of a set that have not been computed yet. */
+    record PendingRows(BooleanSupplier next, Runnable close) {
+        /** Passes one more row to {@link Invocation#rows}, or returns false at the end. */
+        public boolean advance() {
+            return next.getAsBoolean();
+        }
     }
 
     /**

@@ -185,7 +185,7 @@ public final class RoutineMatch {
                     ErrorCode.DATATYPE_MISMATCH, "polymorphic arguments and defaults are not all alike");
         }
         List<Integer> positions = positions();
-        return Routine.of(routine(), (parameter, position) -> {
+        return Routine.instantiate(routine(), (parameter, position) -> {
                     if (parameter.isPolymorphic()) {
                         return resolver.instantiate(typeOf(parameter, false), signature);
                     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.expr.Exprs;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -130,7 +131,7 @@ final class JoinPlanner {
                 || !new ColumnFacts.Equality(a.index(), a.type(), b.index(), b.type()).isTransitive()
                 || ColumnFacts.isUnique(join.getRight(), ImmutableBitSet.of())
                 || !Rels.isRepeatable(join.getRight())
-                || Rels.contains(join.getRight(), Rels::canFail)) {
+                || Rels.contains(join.getRight(), Exprs::canFail)) {
             return null;
         }
         SortKey order = new SortKey(Math.max(a.index(), b.index()) - width, less == (a.index() < width), nullMatches);

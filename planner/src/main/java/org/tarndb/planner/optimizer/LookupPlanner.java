@@ -112,7 +112,7 @@ final class LookupPlanner {
             }
             List<Expr> safe = new ArrayList<>();
             List<Expr> others = new ArrayList<>();
-            conditions.forEach(condition -> (Rels.canFail(condition) ? others : safe).add(condition));
+            conditions.forEach(condition -> (Exprs.canFail(condition) ? others : safe).add(condition));
             return Rels.filter(rules.apply(Rels.filter(rel, Logical.and(safe))), Logical.and(others));
         });
     }
@@ -165,7 +165,7 @@ final class LookupPlanner {
         List<Expr> remaining = new ArrayList<>();
         for (Expr conjunct : Rexes.toExpr(conjuncts)) {
             addKey(conjunct, columns, values);
-            (Exprs.contains(conjunct, LookupPlanner::varies) || Rels.canFail(conjunct) ? remaining : invariant)
+            (Exprs.contains(conjunct, LookupPlanner::varies) || Exprs.canFail(conjunct) ? remaining : invariant)
                     .add(conjunct);
         }
         if (columns.isEmpty() || !Rels.isRepeatable(rel) || Rels.contains(source, LookupPlanner::varies)) {

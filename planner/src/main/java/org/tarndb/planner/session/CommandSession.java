@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.function.Function;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -111,6 +112,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void write(Consumer<StatementScope> body) {
+        StatementBody<Boolean> attempt = session.sentNotices().withoutRepeats(authorized(body));
         session.executor().write(false, cancellation(), transaction -> {
             // MigrationRules has seen the tables of any operators. Only written rows have pending checks.
             if (prepared.planned().plan().operators() == null
@@ -118,7 +120,7 @@ final class CommandSession implements SessionControl {
                 transaction.cutOver(cancellation());
                 session.executor().limitRows();
             }
-            return transaction.execute(description(), cancellation(), authorized(body));
+            return transaction.execute(description(), cancellation(), attempt);
         });
     }
 
@@ -234,18 +236,13 @@ final class CommandSession implements SessionControl {
             long userId, Map<String, String> settings, Cancellation cancellation, Consumer<StatementContext> part) {
         UserDef user = Objects.requireNonNull(
                 session.transaction().latestCatalog().access().user(userId));
+        Function<StatementContext, Boolean> action = own -> {
+            part.accept(own);
+            return true;
+        };
         session.identity()
-                .runRestricted(() -> session.routines().runAs(user, settings, () -> {
-                    StatementContext own = session.executor().newContext(context.parameters(), cancellation);
-                    own.enter(context, false);
-                    own.setView(context.view());
-                    try {
-                        part.accept(own);
-                        return true;
-                    } finally {
-                        own.close();
-                    }
-                }));
+                .runRestricted(() -> session.routines()
+                        .runAs(user, settings, () -> session.executor().inNewContext(context, cancellation, action)));
     }
 
     @Override

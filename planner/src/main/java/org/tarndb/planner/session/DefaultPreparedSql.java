@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.exec.statement.LockingPlan;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -99,6 +100,11 @@ final class DefaultPreparedSql implements PreparedSql {
     @Override
     public boolean hasEffects() {
         return typed().plan().hasEffects();
+    }
+
+    @Override
+    public boolean isSelect() {
+        return parsed.statement() instanceof Query && !(typed().plan() instanceof LockingPlan plan && plan.writes());
     }
 
     /** Returns whether the current plan can be used for some parameter values. */

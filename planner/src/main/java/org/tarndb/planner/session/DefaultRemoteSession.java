@@ -224,6 +224,11 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     }
 
     @Override
+    public void beginStatementList() {
+        transaction.beginStatementList();
+    }
+
+    @Override
     public void execute(Portal target, boolean last, boolean partial) {
         DefaultPortal portal = (DefaultPortal) target;
         Statement statement = portal.statement().syntax();

@@ -63,6 +63,7 @@ public final class DefaultSession implements Session {
     private final SessionIdentity identity = new SessionIdentity(this);
 
     private final RoutineCalls routines = new RoutineCalls(this);
+    private final SentNotices sentNotices = new SentNotices(() -> transaction().onSideEffect());
     private final SessionMemory memory;
     private final SessionNotifications notifications;
 
@@ -225,9 +226,13 @@ public final class DefaultSession implements Session {
     }
 
     void notice(Notice notice) {
-        if (notice.severity().isSent(Objects.requireNonNull(settings.get("client_min_messages")))) {
+        if (notice.severity().isSent(Objects.requireNonNull(settings.get("client_min_messages"))) && sentNotices.add(notice)) {
             notices.accept(notice);
         }
+    }
+
+    SentNotices sentNotices() {
+        return sentNotices;
     }
 
     JobListener jobListener() {

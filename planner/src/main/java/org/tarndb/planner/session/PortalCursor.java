@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.api.PreparedSql;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
@@ -15,6 +16,12 @@ record PortalCursor(SessionObjects objects, String name, DefaultPortal portal, C
     @Override
     public List<ResultColumn> columns() {
         return portal.statement().columns();
+    }
+
+    @Override
+    public boolean isSelect() {
+        PreparedSql query = portal.statement().prepared();
+        return query != null && query.isSelect();
     }
 
     @Override

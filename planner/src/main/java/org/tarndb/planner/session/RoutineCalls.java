@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.function.RoutineLanguage.PendingRows;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -104,6 +105,40 @@ final class RoutineCalls {
             @Nullable Object[] arguments,
             @Nullable Consumer<@Nullable Object> rows,
             @Nullable TriggerData trigger) {
+        return call(caller, current(routine), arguments, rows, trigger, false);
+    }
+
+    /** See {@link NestedStatements#open}. */
+    @Nullable
+    PendingRows open(
+            StatementContext caller, Routine planned, @Nullable Object[] arguments, Consumer<@Nullable Object> rows) {
+        Routine routine = current(planned);
+        PendingRows pending = (PendingRows) call(caller, routine, arguments, rows, null, true);
+        RoutineDef.Attributes attributes = routine.definition().attributes();
+        if (pending == null || !attributes.changesSession()) {
+            return pending;
+        }
+        UserDef owner = attributes.securityDefiner() ? ownerOf(routine.definition(), caller) : null;
+        return new PendingRows(() -> runAs(owner, attributes.settings(), pending::advance), pending.close());
+    }
+
+    /** Returns the newest definition of a routine that a trigger or a constraint has found in an old read snapshot. */
+    private Routine current(Routine routine) {
+        return session.transaction().usesSnapshot()
+                        && session.transaction().latestCatalog().object(routine.definition().id()) instanceof RoutineDef newest
+                        && !newest.equals(routine.definition())
+                ? new Routine(newest, routine.parameters(), routine.result(), routine.table())
+                : routine;
+    }
+
+    /** Returns the result of the routine or, if {@code onDemand}, its pending rows. */
+    private @Nullable Object call(
+            StatementContext caller,
+            Routine routine,
+            @Nullable Object[] arguments,
+            @Nullable Consumer<@Nullable Object> rows,
+            @Nullable TriggerData trigger,
+            boolean onDemand) {
         caller.cancellation().throwIfCancelled();
         RoutineDef definition = routine.definition();
         RoutineDef.Attributes attributes = definition.attributes();
@@ -119,31 +154,18 @@ final class RoutineCalls {
                 checkedDepth = depth;
             }
             if (!attributes.changesSession()) {
-                return invoke(routine, new Invocation(arguments, caller, rows, trigger));
+                return invoke(routine, new Invocation(arguments, caller, rows, trigger), onDemand);
             }
             UserDef owner = attributes.securityDefiner() ? ownerOf(definition, caller) : null;
             return runAs(
                     owner,
                     attributes.settings(),
-                    () -> inNewContext(caller, own -> invoke(routine, new Invocation(arguments, own, rows, trigger))));
+                    () -> session.executor().inNewContext(caller, caller.cancellation(), own -> invoke(routine, new Invocation(arguments, own, rows, trigger), onDemand)));
         } catch (StackOverflowError e) {
             throw StackDepth.exceeded(); // A deep expression can need more than the checked reserve.
         } finally {
             depth--;
             atomicDepth -= atomic;
-        }
-    }
-
-    /** Runs an action in a context that has the current user and settings. */
-    private @Nullable Object inNewContext(
-            StatementContext caller, Function<StatementContext, @Nullable Object> action) {
-        StatementContext own = session.executor().newContext(caller.parameters(), caller.cancellation());
-        own.enter(caller, false);
-        own.setView(caller.view());
-        try {
-            return action.apply(own);
-        } finally {
-            own.close();
         }
     }
 
@@ -189,7 +211,7 @@ final class RoutineCalls {
         return read;
     }
 
-    private @Nullable Object invoke(Routine routine, Invocation call) {
+    private @Nullable Object invoke(Routine routine, Invocation call, boolean onDemand) {
         Compiled compiled = compile(routine, call.context());
         for (int i = 0; i < compiled.inputs.size(); i++) {
             ColumnDef input = compiled.inputs.get(i);
@@ -201,9 +223,12 @@ final class RoutineCalls {
         boolean returnsVoid = routine.definition().returnsVoid();
         Consumer<@Nullable Object> rows = call.rows();
         RowExpr check = compiled.resultCheck;
-        if (rows != null && check != null) {
-            return compiled.body.invoke(new Invocation(
-                    call.arguments(), call.context(), row -> rows.accept(checked(row, check, call.context())), null));
+        if (rows != null) {
+            Invocation set = check == null
+                    ? call
+                    : new Invocation(
+                            call.arguments(), call.context(), row -> rows.accept(checked(row, check, call.context())), null);
+            return onDemand ? compiled.body.open(set) : compiled.body.invoke(set);
         }
         Object result = compiled.body.invoke(call);
         if (returnsVoid) {

@@ -62,6 +62,7 @@ final class SessionTransaction {
     private final Consumer<Cancellation> deferredTriggers;
     private final Runnable onAbort;
     private final SessionLocks locks;
+    private final NewestRoutines newestRoutines = new NewestRoutines();
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
 
     private ReadConsistency consistency = ReadConsistency.LINEARIZABLE;
@@ -89,6 +90,9 @@ final class SessionTransaction {
     private @Nullable Instant startTime;
     /** Whether auto-commit is suspended for a string of several statements, or a statement with nested ones. */
     private boolean inScript;
+
+    /** Whether the statements of one query message are running, none of which may end their common transaction. */
+    private boolean inStatementList;
 
     private boolean inBlock;
     /** The error that aborted the current transaction block, or null. */
@@ -170,7 +174,17 @@ final class SessionTransaction {
         open = implicit != null ? implicit : reader;
     }
 
+    void beginStatementList() {
+        inStatementList = true;
+    }
+
+    /** Returns whether the next statement starts its own transaction, which a procedure may end. */
+    boolean isOwnedByNextStatement() {
+        return autoCommit && startTime == null && !inStatementList;
+    }
+
     void endScript() {
+        inStatementList = false;
         inScript = false;
     }
 
@@ -456,6 +470,11 @@ final class SessionTransaction {
         }
         Transaction transaction = open;
         return transaction == null ? database.confirmed() : transaction.view();
+    }
+
+    /** Returns the view with which to plan a statement that reads another one. See {@link NewestRoutines}. */
+    ReadView forPlanning(ReadView view) {
+        return open != null && usesSnapshot() ? newestRoutines.addTo(view, open.catalog()) : view;
     }
 
     /** Waits until the catalog of {@link #view} is confirmed, and throws DEPENDENCY_ROLLED_BACK if it never will be. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.exec.Plan;
 import java.io.Reader;
 import java.io.Writer;
 import java.util.ArrayDeque;
@@ -77,7 +78,16 @@ final class StatementExecutor {
         /** A query whose locks and side effects occur only for the fetched rows. */
         CURSOR,
         /** A query that reads its caller's read snapshot. */
-        READ_ONLY
+        READ_ONLY,
+        READ_ONLY_CURSOR;
+
+        boolean isCursor() {
+            return this == CURSOR || this == READ_ONLY_CURSOR;
+        }
+
+        boolean isReadOnly() {
+            return this == READ_ONLY || this == READ_ONLY_CURSOR;
+        }
     }
 
     private final DefaultSession session;
@@ -259,10 +269,10 @@ final class StatementExecutor {
         DefaultPreparedSql prepared =
                 statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
         StatementContext context = newContext(prepared.planArguments(parameters), cancellation);
-        context.enter(caller, mode == Mode.READ_ONLY);
+        context.enter(caller, mode.isReadOnly());
         if (caller == null) {
             context.setCopyStreams(copyInput, copyOutput, binaryCopy);
-            ownsTransaction = transaction.autoCommit() && transaction.startTime() == null;
+            ownsTransaction = transaction.isOwnedByNextStatement();
         }
         transaction.beforeStatement(context);
         SessionSettings.Snapshot settingsBefore = settings.snapshot();
@@ -281,7 +291,9 @@ final class StatementExecutor {
             result = completed;
         } finally {
             running = outer;
-            context.freezeSession();
+            if (!mode.isCursor() || calls == 0) {
+                context.freezeSession(); // A routine's cursor computes each row with the user and settings of its FETCH.
+            }
             if (caller == null) {
                 endOutermost(result != null);
             }
@@ -359,7 +371,7 @@ final class StatementExecutor {
     private Result run(DefaultPreparedSql prepared, StatementContext context, Mode mode) {
         StatementPlan plan = prepared.planned().executable();
         boolean exports = plan != prepared.planned().plan();
-        if (mode == Mode.READ_ONLY && (exports || !(plan instanceof QueryPlan))) {
+        if (mode.isReadOnly() && (exports || !(plan instanceof QueryPlan))) {
             throw notReadOnly(prepared);
         }
         if (context.view() == null && needsCurrentState(prepared, plan)) {
@@ -448,9 +460,11 @@ final class StatementExecutor {
         }
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
         context.setView(view);
-        if (plan instanceof EagerQueryPlan eager && (mode == Mode.CURSOR || limit > 0)) {
-            Rows rows = eager.openLazily(view, context);
-            return Result.ofRows(mode == Mode.CURSOR ? rows : session.materialize(rows, limit));
+        boolean eager = plan instanceof EagerQueryPlan;
+        Plan operators = plan.operators();
+        if ((mode.isCursor() || limit > 0) && operators != null && (eager || calls > 0)) {
+            Rows rows = PlanRows.onDemand(operators, plan.columns(), context.execution(view));
+            return Result.ofRows(eager && !mode.isCursor() ? session.materialize(rows, limit) : rows);
         }
         return Result.ofRows(plan.open(view, context));
     }
@@ -460,7 +474,7 @@ final class StatementExecutor {
      * the data that it read is confirmed.
      */
     private Result lock(DefaultPreparedSql prepared, StatementContext context, Mode mode, long limit) {
-        if (mode == Mode.READ_ONLY) {
+        if (mode.isReadOnly()) {
             throw notReadOnly(prepared);
         }
         Rows rows = write(prepared.sql(), context.cancellation(), scope -> {
@@ -479,11 +493,11 @@ final class StatementExecutor {
     /** Locks only the rows that the client reads, unless the query also writes. */
     private Rows open(
             LockingPlan plan, String sql, StatementScope scope, StatementContext context, Mode mode, long limit) {
-        boolean onDemand = mode == Mode.CURSOR;
+        boolean onDemand = mode.isCursor();
         if ((!onDemand && limit == 0) || plan.writes()) {
             return plan.open(scope, context);
         }
-        Rows rows = new PlanRows(plan.operators(), plan.columns(), context.execution(scope));
+        Rows rows = PlanRows.onDemand(plan.operators(), plan.columns(), context.execution(scope));
         if (!onDemand) {
             return session.materialize(rows, limit);
         }
@@ -540,12 +554,18 @@ final class StatementExecutor {
     }
 
     private <R> R write(String sql, Cancellation cancellation, StatementBody<R> body) {
-        return write(false, cancellation, current -> current.execute(sql, cancellation, body));
+        StatementBody<R> attempt = session.sentNotices().withoutRepeats(body);
+        return write(false, cancellation, current -> current.execute(sql, cancellation, attempt));
     }
 
     /** Runs a writing statement like {@link #inTransaction}. */
     <R> R write(boolean alone, Cancellation cancellation, Function<Transaction, R> statement) {
-        return inTransaction(alone, cancellation, current -> statement.apply(requireWritable(current)));
+        session.sentNotices().enter();
+        try {
+            return inTransaction(alone, cancellation, current -> statement.apply(requireWritable(current)));
+        } finally {
+            session.sentNotices().exit();
+        }
     }
 
     /** Runs a statement in the open transaction or, if {@code alone} or in auto-commit mode, in one of its own. */
@@ -647,6 +667,19 @@ final class StatementExecutor {
     /** Returns the context of the running statement, or one without parameter values outside a statement. */
     StatementContext currentContext() {
         return running != null ? running : newContext(new Parameters(0), Cancellation.never());
+    }
+
+    /** Runs a part of a statement in a context of its own, which has the current user and settings. */
+    <T extends @Nullable Object> T inNewContext(
+            StatementContext caller, Cancellation cancellation, Function<StatementContext, T> part) {
+        StatementContext own = newContext(caller.parameters(), cancellation);
+        own.enter(caller, false);
+        own.setView(caller.view());
+        try {
+            return part.apply(own);
+        } finally {
+            own.close();
+        }
     }
 
     StatementContext newContext(Parameters parameters, Cancellation cancellation) {
@@ -759,8 +792,19 @@ final class StatementExecutor {
         }
 
         @Override
+        public RoutineLanguage.@Nullable PendingRows open(
+                Routine routine, @Nullable Object[] arguments, Consumer<@Nullable Object> rows) {
+            return session.routines().open(caller, routine, arguments, rows);
+        }
+
+        @Override
+        public boolean canEndTransaction() {
+            return ownsTransaction && subtransactions == 0 && !session.routines().isAtomic();
+        }
+
+        @Override
         public void endTransaction(boolean commit, boolean chain) {
-            if (!ownsTransaction || subtransactions > 0 || session.routines().isAtomic()) {
+            if (!canEndTransaction()) {
                 throw new TarnException(ErrorCode.INVALID_TRANSACTION_TERMINATION, "invalid transaction termination")
                         .withDetail(
                                 subtransactions > 0
@@ -768,7 +812,7 @@ final class StatementExecutor {
                                         : "Only CALL and DO can end a transaction, and only outside a transaction block.");
             }
             suspendAutoCommit(caller);
-            activations.forEach(Activation::beforeTransactionEnd);
+            List.copyOf(activations).forEach(Activation::beforeTransactionEnd);
             IsolationLevel isolation = transaction.isolation();
             boolean readOnly = transaction.readOnly();
             int outerCalls = calls;
@@ -799,14 +843,16 @@ final class StatementExecutor {
             return settings.info();
         }
 
-        private Result call(Supplier<DefaultPreparedSql> statement, Parameters values, boolean readOnly, long limit) {
+        private Result call(Supplier<DefaultPreparedSql> statement, Parameters values, boolean readOnly, long maxRows) {
+            boolean onDemand = maxRows == ON_DEMAND;
+            long limit = onDemand ? 0 : maxRows;
             if (readOnly) {
-                return call(statement, values, Mode.READ_ONLY, limit);
+                return call(statement, values, onDemand ? Mode.READ_ONLY_CURSOR : Mode.READ_ONLY, limit);
             }
             joinTransaction();
             return transaction
                     .current()
-                    .whileUsing(caller::usesTable, () -> call(statement, values, Mode.NORMAL, limit));
+                    .whileUsing(caller::usesTable, () -> call(statement, values, onDemand ? Mode.CURSOR : Mode.NORMAL, limit));
         }
 
         private Result call(Supplier<DefaultPreparedSql> statement, Parameters values, Mode mode, long limit) {
@@ -866,7 +912,7 @@ final class StatementExecutor {
             session.objects().add(key, portal);
             try (Cancellation.Registration link = portal.cancellation().follow(caller.cancellation())) {
                 Rows rows = Objects.requireNonNull(
-                        call(() -> prepared, values, readOnly ? Mode.READ_ONLY : Mode.CURSOR, 0, portal.cancellation())
+                        call(() -> prepared, values, readOnly ? Mode.READ_ONLY_CURSOR : Mode.CURSOR, 0, portal.cancellation())
                                 .rows());
                 portal.start(rows, scroll ? session.newBuffer(rows.columns()) : null);
                 if (!Objects.requireNonNull(prepared.parsed().variables())

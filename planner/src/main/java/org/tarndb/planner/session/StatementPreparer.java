@@ -130,13 +130,13 @@ final class StatementPreparer {
     ReadView planningView(ParsedStatement parsed) {
         return parsed.statement() instanceof Commit || parsed.statement() instanceof Rollback
                 ? engine.database().confirmed()
-                : transaction.view();
+                : transaction.forPlanning(transaction.view());
     }
 
     /** Returns whether a plan is valid for the next statement. */
     boolean canUse(PlannedStatement planned) {
         try {
-            return planned.isValidFor(transaction.view());
+            return planned.isValidFor(transaction.forPlanning(transaction.view()));
         } catch (TarnException e) {
             session.executor().afterError(e);
             throw e;
@@ -148,7 +148,7 @@ final class StatementPreparer {
             ParsedStatement parsed, PlannedStatement planned, Parameters values, Cancellation cancellation) {
         StatementContext context = session.executor().newContext(values, cancellation);
         try (Pin pin = engine.database().stores().pin()) {
-            ReadView view = transaction.view();
+            ReadView view = transaction.forPlanning(transaction.view());
             return planned.isValidFor(view) ? forValues(parsed, planned, view, context) : planned;
         } finally {
             context.close();
@@ -168,7 +168,9 @@ final class StatementPreparer {
     }
 
     /** Returns a plan that is valid for the view and that the user may run, replanning if necessary. */
-    StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
+    StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView read, StatementContext context) {
+        Statement statement = prepared.parsed().statement();
+        ReadView view = statement instanceof Commit || statement instanceof Rollback ? read : transaction.forPlanning(read);
         PlannedStatement planned = prepared.planned();
         if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
             ParsedStatement parsed = prepared.parsedForReplanning(context.cancellation());

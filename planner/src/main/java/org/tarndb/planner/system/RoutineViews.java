@@ -1,5 +1,6 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.storage.catalog.Volatility;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.ArrayList;
@@ -244,7 +245,7 @@ final class RoutineViews {
                 .constants("external_name varchar")
                 .text("external_language", routine -> routine.language().toUpperCase(Locale.ROOT))
                 .constants("parameter_style varchar=GENERAL")
-                .yesNo("is_deterministic", routine -> routine.volatility() == RoutineDef.Volatility.IMMUTABLE)
+                .yesNo("is_deterministic", routine -> routine.volatility() == Volatility.IMMUTABLE)
                 .constants("sql_data_access varchar=MODIFIES")
                 .text(
                         "is_null_call",

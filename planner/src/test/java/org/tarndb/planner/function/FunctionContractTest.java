@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.catalog.Volatility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -128,9 +129,9 @@ class FunctionContractTest {
         for (FunctionLibrary library : BuiltinFunctions.LIBRARIES) {
             for (Declaration declaration : Declarations.of(library)) {
                 if (declaration.kind == FunctionDefinition.Kind.SCALAR
-                        && declaration.volatility != Function.Volatility.VOLATILE) {
+                        && declaration.volatility != Volatility.VOLATILE) {
                     Signature.parseAll(declaration.signature).stream()
-                            .filter(signature -> declaration.volatility == Function.Volatility.IMMUTABLE
+                            .filter(signature -> declaration.volatility == Volatility.IMMUTABLE
                                     || signature.parameters().size() > 1)
                             .forEach(signatures::add);
                 }

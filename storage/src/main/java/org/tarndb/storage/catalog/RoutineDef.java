@@ -63,13 +63,6 @@ public record RoutineDef(
         }
     }
 
-    /** The declared volatility, which nothing verifies. */
-    public enum Volatility {
-        VOLATILE,
-        STABLE,
-        IMMUTABLE
-    }
-
     /**
      * A parameter or a result.
      *

@@ -49,6 +49,7 @@ public abstract class SqlType {
     public static final SqlType JSON = of(TypeKind.JSON);
     public static final SqlType JSONB = of(TypeKind.JSONB);
     public static final SqlType REFCURSOR = of(TypeKind.REFCURSOR);
+    public static final SqlType VOID = of(TypeKind.VOID);
     public static final SqlType UNKNOWN = of(TypeKind.UNKNOWN);
     /** A BIGINT that is limited to 32 bits without a sign. */
     public static final SqlType OID = of(TypeKind.BIGINT, Integer.SIZE, 0);
@@ -166,7 +167,7 @@ public abstract class SqlType {
                 new RangeType(kind, TypeKind.TIMESTAMP_WITH_TIME_ZONE, TypeKind.TSTZRANGE, TypeKind.TSTZMULTIRANGE);
             case UUID -> new UuidType();
             case OID_ALIAS -> new OidAliasType(OidAlias.values()[scale]);
-            case REFCURSOR -> new RefcursorType();
+            case REFCURSOR, VOID -> new OpaqueTextType(kind);
             case JSON -> new JsonType();
             case JSONB -> new JsonbType();
             case TSVECTOR -> new TsVectorType();
@@ -283,7 +284,7 @@ public abstract class SqlType {
     public final boolean isPseudoType() {
         return (baseType().kind == TypeKind.ROW && baseType().compositeDef() == null)
                 || baseType().kind == TypeKind.UNKNOWN
-                || baseType().kind == TypeKind.REFCURSOR
+                || baseType() instanceof OpaqueTextType
                 || baseType().kind == TypeKind.OID_ALIAS;
     }
 

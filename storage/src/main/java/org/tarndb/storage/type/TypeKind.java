@@ -69,6 +69,8 @@ public enum TypeKind {
     JSON("json", "json", OBJECT, 'U', 114, 199, -1),
     /** {@code String}: the name of a cursor. */
     REFCURSOR("refcursor", "refcursor", OBJECT, 'U', 1790, 2201, -1),
+    /** {@code String}, always empty: the result of a function that returns nothing. Columns cannot have this type. */
+    VOID("void", "void", OBJECT, 'P', 2278, 0, 4),
     /** {@link Json}. */
     JSONB("jsonb", "jsonb", OBJECT, 'U', 3802, 3807, -1),
     /** {@link TsVector}. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -67,7 +68,7 @@ record BoundCall(
 
     boolean isVolatile() {
         return inputs().stream().anyMatch(Exprs::isVolatile)
-                || (function != null && function.definition().volatility() == Function.Volatility.VOLATILE);
+                || (function != null && function.definition().volatility() == Volatility.VOLATILE);
     }
 
     BoundCall repeat() {

@@ -260,6 +260,6 @@ final class SelectPipeline {
             // A correlated join streams the function's rows in order, whereas a cross join would buffer them.
             outer.capture(Literal.TRUE);
         }
-        rel = outer.join(rel, TableFunctionAnalyzer.scan(rel.getCluster(), scans, false), JoinRelType.INNER);
+        rel = outer.join(rel, TableFunctionAnalyzer.scan(rel.getCluster(), scans, false, true), JoinRelType.INNER);
     }
 }

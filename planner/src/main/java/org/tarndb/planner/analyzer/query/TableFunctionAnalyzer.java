@@ -137,7 +137,7 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
             columns.add(ResultColumn.of("ordinality", SqlType.BIGINT));
         }
         return new AnalyzedQuery(
-                scan(environment.compilation().cluster(), calls, node.withOrdinality()),
+                scan(environment.compilation().cluster(), calls, node.withOrdinality(), false),
                 OutputColumn.references(columns, 0).stream()
                         .map(column -> column.map(this::checkResult))
                         .flatMap(TableFunctionAnalyzer::expandRow)
@@ -188,7 +188,7 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         }
         List<OutputColumn> columns = OutputColumn.fieldsOf(checkResult(new ColumnRef(0, row, true)));
         FunctionScan.SetCall call = new FunctionScan.SetCall(bound.overload().withResultType(row), bound.arguments());
-        return new AnalyzedQuery(scan(environment.compilation().cluster(), List.of(call), false), columns);
+        return new AnalyzedQuery(scan(environment.compilation().cluster(), List.of(call), false, false), columns);
     }
 
     private static List<SqlType> fieldTypes(SqlType row) {
@@ -199,10 +199,10 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         return StatementErrors.errorAt(node, ErrorCode.SYNTAX_ERROR, "a column definition list " + problem);
     }
 
-    static RelNode scan(RelOptCluster cluster, List<FunctionScan.SetCall> calls, boolean ordinality) {
+    static RelNode scan(RelOptCluster cluster, List<FunctionScan.SetCall> calls, boolean ordinality, boolean inSelectList) {
         return OperatorRel.leaf(
                 cluster,
-                FunctionScan.of(calls, ordinality),
+                FunctionScan.of(calls, ordinality, inSelectList),
                 // A stored function is listed itself, so that the optimizer sees its volatility.
                 calls.stream()
                         .flatMap(call -> call.function().definition().routine() == null

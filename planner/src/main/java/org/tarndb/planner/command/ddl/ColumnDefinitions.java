@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.type.TypeKind;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.HashSet;
@@ -110,7 +111,9 @@ final class ColumnDefinitions {
     ColumnDef withType(ColumnDef column, TypeName name) {
         ColumnDef declared = TypeNames.declare(name, ddl.names());
         ColumnDef typed = column.withType(declared.type()).withDomain(declared.domain());
-        if (typed.type().isPseudoType()) {
+        if (typed.type().kind() == TypeKind.VOID) {
+            throw errorAt(name, ErrorCode.INVALID_TABLE_DEFINITION, "a column cannot have pseudo-type void");
+        } else if (typed.type().isPseudoType()) {
             throw StatementErrors.unsupported("a column of type " + typed.type(), name);
         }
         SchemaObject owner = ddl.catalog().object(table);

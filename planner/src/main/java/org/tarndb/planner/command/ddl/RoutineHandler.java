@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.Volatility;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -163,7 +164,7 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
         BiFunction<RoutineOption.Kind, Object, String> value =
                 (kind, before) -> values.getOrDefault(kind, before.toString());
         return routine.withAttributes(new Attributes(
-                RoutineDef.Volatility.valueOf(value.apply(RoutineOption.Kind.VOLATILITY, old.volatility())
+                Volatility.valueOf(value.apply(RoutineOption.Kind.VOLATILITY, old.volatility())
                         .toUpperCase(Locale.ROOT)),
                 Boolean.parseBoolean(value.apply(RoutineOption.Kind.STRICT, old.strict())),
                 Boolean.parseBoolean(value.apply(RoutineOption.Kind.SECURITY_DEFINER, old.securityDefiner())),

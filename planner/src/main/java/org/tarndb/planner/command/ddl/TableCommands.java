@@ -187,11 +187,11 @@ public final class TableCommands {
                 throw StatementErrors.unsupported("a column of type " + type, statement)
                         .withHint("Cast the value to text.");
             }
-            if (type.baseType().kind() == TypeKind.ROW && type.isPseudoType()) {
+            if (type.baseType().kind().category() == 'P' && type.isPseudoType()) {
                 throw errorAt(
                         statement,
                         ErrorCode.INVALID_TABLE_DEFINITION,
-                        "column \"" + result.label() + "\" has pseudo-type record");
+                        "column \"" + result.label() + "\" has pseudo-type " + type);
             }
             columns.add(new ColumnDef(
                             names.get(columns.size()).text(),

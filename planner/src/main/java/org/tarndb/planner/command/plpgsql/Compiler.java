@@ -410,18 +410,19 @@ final class Compiler {
 
     private static Function<Frame, Iteration> forQuery(PlStatement.ForQuery node, BlockScope scope) {
         Target target = Target.ofRow(node.targets(), scope);
-        Function<Frame, Rows> query = new SqlSteps(scope).query(node.query());
+        Function<Frame, Frame.LoopRows> query = new SqlSteps(scope).loop(node.query());
         SqlSteps.RowTypeCache types = new SqlSteps.RowTypeCache();
         return frame -> new Iteration() {
-            private final Frame.LoopRows loop = frame.new LoopRows(query.apply(frame));
-            private final SqlType type = types.of(loop.rows.columns());
+            private final Frame.LoopRows loop = query.apply(frame);
+            private final SqlType type = types.of(loop.columns());
             private boolean started;
 
             @Override
             public boolean next() {
-                boolean found = loop.rows.next();
+                Rows row = loop.next();
+                boolean found = row != null;
                 if (found || !started) {
-                    SqlSteps.store(found ? loop.rows : null, type, target, frame);
+                    SqlSteps.store(row, type, target, frame);
                 }
                 started = true;
                 return found;
@@ -443,13 +444,14 @@ final class Compiler {
         return frame -> new Iteration() {
             private final @Nullable Object name = frame.values[nameSlot];
             private final NestedStatements.Cursor cursor = open.apply(frame);
-            private final Frame.LoopRows loop = frame.new LoopRows(cursor.remainingRows());
+            private final Frame.LoopRows loop = frame.new LoopRows(cursor.remainingRows(), cursor.isSelect(), false);
             private final SqlType type = SqlSteps.rowType(cursor.columns());
 
             @Override
             public boolean next() {
-                boolean found = loop.rows.next();
-                SqlSteps.store(found ? loop.rows : null, type, target, frame);
+                Rows row = loop.next();
+                boolean found = row != null;
+                SqlSteps.store(row, type, target, frame);
                 return found;
             }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.plpgsql;
 
+import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -316,7 +317,7 @@ final class Fragment {
         try {
             Expr value = new ExpressionBinder(context, scope, "SELECT").bindOperand(expression);
             // A stable function must see the changes of this routine, which only a new statement does.
-            if (context.calls(readOnly ? RoutineDef.Volatility.VOLATILE : RoutineDef.Volatility.STABLE)) {
+            if (context.calls(readOnly ? Volatility.VOLATILE : Volatility.STABLE)) {
                 return null;
             }
             return literalType != null && Coercer.isUnknown(value)

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.plpgsql;
 
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.planner.api.ResultColumn;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -68,6 +70,10 @@ final class Frame implements PooledContext, NestedStatements.Activation {
     private final String routine;
     private final PooledContext caller;
     private final NestedStatements statements;
+
+    /** Whether the routine cannot end the transaction. */
+    private final boolean atomic;
+
     private final List<LoopRows> loops = new ArrayList<>(0);
     private long @Nullable [] sizes;
     private long totalBytes;
@@ -80,17 +86,61 @@ final class Frame implements PooledContext, NestedStatements.Activation {
 
     /** The rows of a running FOR loop. */
     final class LoopRows implements AutoCloseable {
-        Rows rows;
+        private static final int FIRST_PREFETCH = 10;
+        private static final int LATER_PREFETCH = 50;
 
-        LoopRows(Rows rows) {
-            this.rows = rows;
+        private final Rows source;
+        private final boolean isSelect;
+
+        /** The number of rows to read ahead next, or 0. As in PostgreSQL, an EXIT does not undo their effects. */
+        private int prefetch;
+
+        private @Nullable ResultBuffer buffer;
+        private boolean exhausted;
+
+        LoopRows(Rows source, boolean isSelect, boolean prefetches) {
+            this.source = source;
+            this.isSelect = isSelect;
+            this.prefetch = prefetches && atomic && source.isStreaming() ? FIRST_PREFETCH : 0;
             loops.add(this);
+        }
+
+        List<ResultColumn> columns() {
+            return source.columns();
+        }
+
+        /** Returns a cursor that is positioned on the next row, or null at the end. */
+        @Nullable
+        Rows next() {
+            if (buffer != null && buffer.next()) {
+                return buffer;
+            } else if (exhausted || prefetch == 0) {
+                return !exhausted && source.next() ? source : null;
+            }
+            readAhead(prefetch);
+            prefetch = LATER_PREFETCH;
+            return next();
+        }
+
+        private void readAhead(long count) {
+            if (buffer != null) {
+                buffer.close();
+            }
+            ResultBuffer rows = new ResultBuffer(source.columns(), memory());
+            buffer = rows;
+            while (rows.size() < count && source.next()) {
+                rows.add(source.toArray());
+            }
+            exhausted = rows.size() < count;
         }
 
         @Override
         public void close() {
             loops.remove(loops.size() - 1);
-            rows.close();
+            source.close();
+            if (buffer != null) {
+                buffer.close();
+            }
         }
     }
 
@@ -102,6 +152,7 @@ final class Frame implements PooledContext, NestedStatements.Activation {
         this.call = call;
         this.caller = (PooledContext) call.context();
         this.statements = caller.statements();
+        this.atomic = !statements.canEndTransaction();
         values[FOUND] = false;
     }
 
@@ -183,14 +234,13 @@ final class Frame implements PooledContext, NestedStatements.Activation {
     @Override
     public void beforeTransactionEnd() {
         for (LoopRows loop : loops) {
-            if (loop.rows.isStreaming()) {
-                try (Rows source = loop.rows) {
-                    ResultBuffer rest = new ResultBuffer(source.columns(), memory());
-                    loop.rows = rest;
-                    while (source.next()) {
-                        rest.add(source.toArray());
-                    }
-                }
+            if (!loop.isSelect) {
+                throw new TarnException(
+                        ErrorCode.OBJECT_NOT_IN_STATE,
+                        "cannot end the transaction inside a loop over a statement that is not read-only");
+            }
+            if (!loop.exhausted && loop.source.isStreaming()) {
+                loop.readAhead(Long.MAX_VALUE);
             }
         }
     }

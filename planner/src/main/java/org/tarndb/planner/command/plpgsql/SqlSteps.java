@@ -92,6 +92,17 @@ record SqlSteps(BlockScope scope) {
                 .execute(bound.statement, bound.arguments, scope.unit().readOnly(), maxRows);
     }
 
+    /** Compiles the query of a FOR loop. */
+    Function<Frame, Frame.LoopRows> loop(PlStatement.Source node) {
+        Function<Frame, Bound> source = source(node);
+        return frame -> {
+            Bound bound = requireQuery(source.apply(frame));
+            Rows rows = execute(bound, NestedStatements.ON_DEMAND, frame).rows();
+            frame.sql = null;
+            return frame.new LoopRows(Objects.requireNonNull(rows), bound.statement.isSelect(), true);
+        };
+    }
+
     /** Compiles a statement that must return rows, which the caller must close. */
     Function<Frame, Rows> query(PlStatement.Source node) {
         Function<Frame, Bound> source = source(node);

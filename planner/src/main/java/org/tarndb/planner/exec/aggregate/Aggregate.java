@@ -33,7 +33,7 @@ public record Aggregate(
         List<AggregateCall> calls,
         List<SortKey> presorted,
         double estimatedRows)
-        implements Plan.Unary {
+        implements Plan.Unary, Plan.Blocking {
     public Aggregate {
         groupColumns = List.copyOf(groupColumns);
         groupingSets = groupingSets.stream().map(List::copyOf).toList();

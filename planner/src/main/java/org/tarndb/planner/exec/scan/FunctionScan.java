@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.planner.function.RoutineLanguage.PendingRows;
+import java.util.function.Consumer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -32,8 +34,9 @@ import org.tarndb.storage.type.SqlType;
  *
  * @param arguments the compiled arguments of each call
  * @param ordinality whether to append a column that numbers the rows from 1
+ * @param inSelectList whether the calls are in a select list, where even a volatile SQL function yields row by row
  */
-public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>> arguments, boolean ordinality)
+public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>> arguments, boolean ordinality, boolean inSelectList)
         implements Plan {
     private static final int DEFAULT_ROWS = 100;
 
@@ -43,14 +46,14 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
     /** A call whose arguments do not refer to input columns. */
     public record SetCall(ResolvedCall function, List<Expr> arguments) {}
 
-    public static FunctionScan of(List<SetCall> calls, boolean ordinality) {
+    public static FunctionScan of(List<SetCall> calls, boolean ordinality, boolean inSelectList) {
         return new FunctionScan(
                 calls.stream().map(SetCall::function).toList(),
                 calls.stream()
                         .map(call -> ExprCompiler.compileAll(
                                 Call.of(call.function(), call.arguments()).arguments()))
                         .toList(),
-                ordinality);
+                ordinality, inSelectList);
     }
 
     @Override
@@ -97,7 +100,7 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
         return new FunctionScanOperator(this, results, context);
     }
 
-    private static Iterator<@Nullable Object[]> invoke(
+    private Iterator<@Nullable Object[]> invoke(
             ResolvedCall function, List<CompiledExpr> expressions, ExecutionContext context) {
         List<SqlType> types = expressions.stream()
                 .map(expression -> expression.source().type())
@@ -121,30 +124,55 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
         Routine routine = definition.routine();
         return routine == null
                 ? definition.implementation(SetReturningFunction.class).apply(values)
-                : new StoredRows(routine, values, context);
+                : new StoredRows(routine, values, isOnDemand(routine, context), context);
     }
 
-    /** The result of a stored function, which runs to completion before its first row is read. */
-    private static final class StoredRows implements Iterator<@Nullable Object[]> {
+    /** Returns whether a function must skip the rows that are not read. In FROM, PostgreSQL would inline such a function. */
+    private boolean isOnDemand(Routine routine, ExecutionContext context) {
+        boolean mayStop = context.isOnDemand() || context.rowGoal() < Long.MAX_VALUE;
+        return inSelectList ? mayStop || !routine.isReadOnly() : mayStop && !ordinality && routine.isInlinableSet();
+    }
 
+    /** The result of a stored function. */
+    private static final class StoredRows implements Iterator<@Nullable Object[]> {
         private final RowSpool spool;
+        private @Nullable PendingRows pending;
         private long row;
 
-        StoredRows(Routine routine, Arguments arguments, ExecutionContext context) {
+        StoredRows(Routine routine, Arguments arguments, boolean onDemand, ExecutionContext context) {
             RowSpool rows = new RowSpool(List.of(routine.result().type()), context.memory());
             this.spool = rows;
+            Consumer<@Nullable Object> add = value -> rows.add(new @Nullable Object[] {value});
             try {
-                context.statements()
-                        .call(routine, arguments.toArray(), value -> rows.add(new @Nullable Object[] {value}), null);
+                if (onDemand) {
+                    pending = context.statements().open(routine, arguments.toArray(), add);
+                } else {
+                    context.statements().call(routine, arguments.toArray(), add, null);
+                }
             } catch (RuntimeException e) {
                 rows.close();
                 throw e;
+            }
+            if (pending != null) {
+                context.setOrderSensitive();
             }
         }
 
         @Override
         public boolean hasNext() {
+            if (pending != null && row == spool.size()) {
+                spool.clear();
+                row = 0;
+                return pending.advance();
+            }
             return row < spool.size();
+        }
+
+        void close() {
+            spool.close();
+            if (pending != null) {
+                pending.close().run();
+            }
         }
 
         @Override
@@ -158,11 +186,13 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
         private final FunctionScan plan;
         private final List<Iterator<@Nullable Object[]>> results;
         private final ExecutionContext context;
+        private final boolean rowByRow;
         private long rowCount;
 
         FunctionScanOperator(FunctionScan plan, List<Iterator<@Nullable Object[]>> results, ExecutionContext context) {
             this.plan = plan;
             this.results = results;
+            this.rowByRow = results.stream().anyMatch(rows -> rows instanceof StoredRows stored && stored.pending != null);
             this.context = context;
         }
 
@@ -173,7 +203,7 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
                 return null;
             }
             BatchBuilder batch = new BatchBuilder(plan.outputTypes());
-            long maxRows = FIRST_BATCH_ROWS + rowCount;
+            long maxRows = rowByRow ? 1 : FIRST_BATCH_ROWS + rowCount;
             while (batch.size() < maxRows && !batch.isFull() && hasNext()) {
                 addRow(batch);
             }
@@ -211,7 +241,7 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
         public void close() {
             for (Iterator<?> result : results) {
                 if (result instanceof StoredRows stored) {
-                    stored.spool.close();
+                    stored.close();
                 }
             }
             results.clear();

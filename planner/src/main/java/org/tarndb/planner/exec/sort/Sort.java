@@ -12,7 +12,7 @@ import org.tarndb.storage.type.SqlType;
  * @param presorted the number of leading keys by which the input is already sorted. If there are any, the sort is
  *     incremental: it reads only a little more than its consumer does.
  */
-public record Sort(Plan input, List<SortKey> keys, int presorted) implements Plan.Unary {
+public record Sort(Plan input, List<SortKey> keys, int presorted) implements Plan.Unary, Plan.Blocking {
     public Sort {
         keys = List.copyOf(keys);
     }

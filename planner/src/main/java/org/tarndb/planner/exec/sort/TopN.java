@@ -28,7 +28,7 @@ public record TopN(
         CompiledExpr fetch,
         boolean withTies,
         double estimatedRows)
-        implements Plan.Unary {
+        implements Plan.Unary, Plan.Blocking {
 
     public TopN {
         keys = List.copyOf(keys);

@@ -16,9 +16,4 @@ public record EagerQueryPlan(Plan operators, List<ResultColumn> columns, List<Sq
     public Rows open(ReadView view, StatementContext context) {
         return ResultBuffer.of(operators, columns, context.execution(view));
     }
-
-    /** Starts the query for a cursor, which evaluates only the rows that are fetched. */
-    public Rows openLazily(ReadView view, StatementContext context) {
-        return new PlanRows(operators, columns, context.execution(view));
-    }
 }

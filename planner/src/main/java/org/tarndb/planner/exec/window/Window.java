@@ -22,7 +22,7 @@ import org.tarndb.storage.type.SqlType;
  */
 public record Window(
         Plan input, List<Integer> partition, List<SortKey> order, List<WindowCall> calls, boolean presorted)
-        implements Plan.Unary {
+        implements Plan.Unary, Plan.Blocking {
     public Window {
         partition = List.copyOf(partition);
         order = List.copyOf(order);

@@ -20,7 +20,7 @@ final class AdvisoryLockFunctions implements FunctionLibrary {
     public void declare(Declarations d) {
         declareMode(d, LockMode.EXCLUSIVE, "", "an exclusive");
         declareMode(d, LockMode.SHARE, "_shared", "a shared");
-        d.scalar("pg_advisory_unlock_all() -> text", "Releases all session-level locks.", a -> {
+        d.scalar("pg_advisory_unlock_all() -> void", "Releases all session-level locks.", a -> {
                     SystemFunctions.services(a).locks().releaseSessionLocks();
                     return "";
                 })
@@ -33,7 +33,7 @@ final class AdvisoryLockFunctions implements FunctionLibrary {
         for (Scope scope : Scope.values()) {
             String name = (scope == Scope.SESSION ? "advisory_lock" : "advisory_xact_lock") + suffix;
             String lock = adjective + (scope == Scope.SESSION ? " session-level lock" : " transaction-level lock");
-            d.scalar(signatures("pg_" + name, "text"), "Waits for " + lock + ".", a -> await(a, scope, mode))
+            d.scalar(signatures("pg_" + name, "void"), "Waits for " + lock + ".", a -> await(a, scope, mode))
                     .volatileResult();
             d.scalar(
                             signatures("pg_try_" + name, "boolean"),

@@ -21,8 +21,8 @@ final class ConnectionFunctions implements FunctionLibrary {
     @Override
     public void declare(Declarations d) {
         d.scalar(
-                        "pg_notify(channel text, payload text) -> text",
-                        "Sends a notification like `NOTIFY`, and returns an empty string.",
+                        "pg_notify(channel text, payload text) -> void",
+                        "Sends a notification like `NOTIFY`.",
                         a -> {
                             SystemFunctions.services(a)
                                     .sendNotification(a.isNull(0) ? "" : a.text(0), a.isNull(1) ? "" : a.text(1));

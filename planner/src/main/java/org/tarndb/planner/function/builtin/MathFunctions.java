@@ -175,7 +175,7 @@ final class MathFunctions implements FunctionLibrary {
                         a -> a.real(0) + a.real(1) * generator(a).nextGaussian())
                 .volatileResult(Input.LEADER);
         d.scalar(
-                        "setseed(float8) -> text",
+                        "setseed(float8) -> void",
                         "Seeds the session's random numbers with a value from -1 to 1.",
                         MathFunctions::setSeed)
                 .volatileResult();

@@ -74,11 +74,11 @@ final class SystemFunctions implements FunctionLibrary {
                 .stable();
         d.scalar("clock_timestamp() -> timestamptz", "Actual current time.", SystemFunctions::clockTime)
                 .volatileResult(Input.LEADER);
-        d.scalar("pg_sleep(seconds float8) -> text", "Waits, and returns an empty string.", a -> sleep(a, a.real(0)))
+        d.scalar("pg_sleep(seconds float8) -> void", "Waits.", a -> sleep(a, a.real(0)))
                 .volatileResult();
         d.scalar(
-                        "pg_sleep_for(interval) -> text",
-                        "Waits, and returns an empty string.",
+                        "pg_sleep_for(interval) -> void",
+                        "Waits.",
                         a -> sleep(a, a.interval(0).toMicros() / 1e6))
                 .volatileResult();
     }

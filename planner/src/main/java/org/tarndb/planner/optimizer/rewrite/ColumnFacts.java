@@ -220,7 +220,7 @@ public final class ColumnFacts {
             for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
                 if (Rexes.inputFields(List.of(conjunct)).equals(ImmutableBitSet.of(column))) {
                     Expr test = Rexes.toExpr(conjunct);
-                    if (isComparison(test) && !Rels.canFail(test)) {
+                    if (isComparison(test) && !Exprs.canFail(test)) {
                         found.accept(test);
                     }
                 }

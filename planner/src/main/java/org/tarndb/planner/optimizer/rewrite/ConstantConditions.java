@@ -85,7 +85,7 @@ public final class ConstantConditions {
         return !(node instanceof Subquery)
                 && !Exprs.usesColumns(node)
                 && Exprs.contains(node, part -> part instanceof CorrelationRef || part instanceof Subquery)
-                && Rels.nodeCanFail(node);
+                && Exprs.nodeCanFail(node);
     }
 
     /** Returns a condition that is TRUE for the same rows. It may be FALSE instead of NULL. */
@@ -114,7 +114,7 @@ public final class ConstantConditions {
 
     /** Exposes a test that an index or a join could use, but that is nested in another one. */
     private Expr unwrap(Expr condition) {
-        if (condition instanceof InSet in && !Exprs.usesColumns(in.operand()) && !Rels.canFail(in)) {
+        if (condition instanceof InSet in && !Exprs.usesColumns(in.operand()) && !Exprs.canFail(in)) {
             return InSet.toDisjunction(in);
         }
         if (!(condition instanceof Call call)
@@ -129,7 +129,7 @@ public final class ConstantConditions {
         if (call.function() == Intrinsic.IS_FALSE || equalsConstant(call, false)) {
             return Exprs.not(test);
         }
-        if (call.function() == Intrinsic.NOT && test instanceof Logical logical && !Rels.canFail(test)) {
+        if (call.function() == Intrinsic.NOT && test instanceof Logical logical && !Exprs.canFail(test)) {
             List<Expr> negated = logical.operands().stream().map(Exprs::not).toList();
             return logical.kind() == Logical.Kind.AND ? Logical.or(negated) : Logical.and(negated);
         }

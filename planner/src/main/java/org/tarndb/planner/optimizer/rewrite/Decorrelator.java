@@ -96,7 +96,7 @@ public final class Decorrelator {
         PullResult pulled = decorrelator.pull(correlate.getRight());
         return pulled != null
                         && pulled.conditions.stream().anyMatch(Decorrelator::isKeyEquality)
-                        && pulled.conditions.stream().noneMatch(Rels::canFail)
+                        && pulled.conditions.stream().noneMatch(Exprs::canFail)
                 ? decorrelator.joinFiltered(pulled)
                 : rel;
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.tarndb.planner.expr.Exprs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -196,7 +197,7 @@ public final class JoinOrder {
 
         /** Returns the inputs that must be joined before a condition: all those below it if it can fail, else none. */
         private long precedingInputs(RexNode condition, long before) {
-            return Rels.canFail(Rexes.toExpr(condition)) ? allInputs() & ~before : 0;
+            return Exprs.canFail(Rexes.toExpr(condition)) ? allInputs() & ~before : 0;
         }
 
         private List<Integer> addInput(RelNode rel, @Nullable Dependency dependency) {

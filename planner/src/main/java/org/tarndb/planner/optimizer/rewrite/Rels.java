@@ -68,7 +68,6 @@ import org.tarndb.storage.type.TypeKind;
  * use.
  */
 public final class Rels {
-    private static final Set<String> LIKE_OPERATORS = Set.of("~~", "~~*", "!~~", "!~~*");
     private static final Set<AggregateFunction> ORDER_INDEPENDENT =
             Set.of(AggregateFunction.COUNT_STAR, AggregateFunction.COUNT, AggregateFunction.MIN, AggregateFunction.MAX);
 
@@ -305,36 +304,12 @@ public final class Rels {
         return depends || rel.getInputs().stream().anyMatch(Rels::dependsOnInputOrder);
     }
 
-    /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
-    public static boolean canFail(Expr expr) {
-        return Exprs.contains(expr, Rels::nodeCanFail);
-    }
-
     /** Returns whether an expression in a relation might raise an error for some rows but not for others. */
     public static boolean canFailForSomeRows(RelNode rel) {
         return contains(
                 rel,
-                node -> (nodeCanFail(node) && Exprs.usesColumns(node))
+                node -> (Exprs.nodeCanFail(node) && Exprs.usesColumns(node))
                         || (node instanceof Subquery subquery && subquery.body().canFail()));
-    }
-
-    static boolean nodeCanFail(Expr node) {
-        if (node instanceof CastExpr cast) {
-            return !cast.preservesValues();
-        }
-        if (!(node instanceof Call call)) {
-            return node instanceof Subquery
-                    || node instanceof DomainCheck
-                    || (node instanceof AnyElement any && !any.isEquality());
-        }
-        if (!(call.function() instanceof Intrinsic operator)) {
-            return !(LIKE_OPERATORS.contains(call.function().sqlName())
-                    && call.arguments().get(1) instanceof Literal);
-        }
-        // Exact arithmetic overflows only beyond 131,072 digits.
-        return call.type().kind() == TypeKind.DECIMAL
-                ? operator == Intrinsic.DIVIDE || operator == Intrinsic.MODULO
-                : call.type().kind() != TypeKind.BOOLEAN;
     }
 
     /** Returns the value of LIMIT or OFFSET if it is a literal, and otherwise -1. */

@@ -1,12 +1,18 @@
 package org.tarndb.storage.type;
 
+import java.time.ZoneId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** The type of a cursor's name. */
-final class RefcursorType extends TextType {
-    RefcursorType() {
-        super(TypeKind.REFCURSOR, UNSPECIFIED, 0);
+/** REFCURSOR and VOID, whose values are strings without operators. */
+final class OpaqueTextType extends TextType {
+    OpaqueTextType(TypeKind kind) {
+        super(kind, UNSPECIFIED, 0);
+    }
+
+    @Override
+    Object input(String text, ZoneId zone) {
+        return kind() == TypeKind.VOID ? "" : text;
     }
 
     @Override

@@ -1,0 +1,72 @@
+package org.tarndb.planner.session;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.TableView;
+
+/**
+ * The views for planning above READ COMMITTED. As in PostgreSQL, a statement calls the newest routines, although it reads
+ * old data. Its plan can run on the original view, which has the same tables. Not thread-safe.
+ */
+final class NewestRoutines {
+    private record View(ReadView data, Catalog catalog) implements ReadView {
+        @Override
+        public long csn() {
+            return data.csn();
+        }
+
+        @Override
+        public boolean tracksReads() {
+            return data.tracksReads();
+        }
+
+        @Override
+        public TableView table(TableDef table) {
+            return data.table(table);
+        }
+
+        @Override
+        public TableView statistics(TableDef table) {
+            return data.statistics(table);
+        }
+    }
+
+    /** The most recent result, which is kept because plans compare catalogs by identity. */
+    private record Merged(Catalog snapshot, Catalog newest, Catalog result) {}
+
+    private @Nullable Merged last;
+
+    /** Returns a view whose catalog has the routines of a newer one. */
+    ReadView addTo(ReadView view, Catalog newest) {
+        Catalog snapshot = view.catalog();
+        if (snapshot == newest || view instanceof View) {
+            return view;
+        }
+        if (last == null || last.snapshot != snapshot || last.newest != newest) {
+            last = new Merged(snapshot, newest, merge(snapshot, newest));
+        }
+        return last.result == snapshot ? view : new View(view, last.result);
+    }
+
+    private static Catalog merge(Catalog snapshot, Catalog newest) {
+        Catalog result = snapshot;
+        for (long id : snapshot.idsNotSharedWith(newest)) {
+            if (snapshot.object(id) instanceof RoutineDef old && !old.equals(newest.object(id))) {
+                result = result.withoutObject(id);
+            }
+        }
+        for (long id : newest.idsNotSharedWith(snapshot)) {
+            if (newest.object(id) instanceof RoutineDef routine
+                    && result.object(id) == null
+                    && routine.parametersAndResult()
+                            .flatMap(parameter -> parameter.value().typeAddresses().stream())
+                            .allMatch(snapshot::contains)) {
+                result = result.withSchema(routine.name().schema()).withObject(routine);
+            }
+        }
+        return result;
+    }
+}
