@@ -30,16 +30,16 @@ a: COMMIT
 a: INSERT INTO t VALUES (1), (-1)
 --> a: error 23505
 
--- A body that an old read snapshot still sees runs as its own owner, even after the function has changed hands.
+-- An old read snapshot never combines an old body with a new owner.
 a: CREATE USER u; CREATE FUNCTION f() RETURNS text SECURITY DEFINER RETURN current_user; ALTER FUNCTION f OWNER TO u
 b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT f()
 --> b: [[u]]
 a: ALTER FUNCTION f OWNER TO CURRENT_USER; CREATE OR REPLACE FUNCTION f() RETURNS text SECURITY DEFINER RETURN 'new'
 b: SELECT f()
---> b: [[u]]
+--> b: [[new]]
 a: DROP FUNCTION f
 b: SELECT f()
---> b: [[u]]
+--> b: error 42883
 
 -- A statement that waits for a row inside a function continues with the new version.
 a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0)

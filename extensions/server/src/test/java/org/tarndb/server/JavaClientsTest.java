@@ -140,6 +140,18 @@ class JavaClientsTest {
     }
 
     @Test
+    void procedureCannotCommitInMessageWithSeveralStatements() throws SQLException {
+        try (Connection connection = server.connect("preferQueryMode=simple");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE PROCEDURE commits() LANGUAGE plpgsql AS 'BEGIN COMMIT; END'");
+            for (String sql : List.of("CALL commits(); SELECT 1", "SELECT 1; CALL commits()", "COMMIT; CALL commits()")) {
+                assertEquals("2D000", assertThrows(SQLException.class, () -> statement.execute(sql)).getSQLState(), sql);
+            }
+            statement.execute("CALL commits();");
+        }
+    }
+
+    @Test
     void portalLocksAndEvaluatesOnlyTheFetchedRows() throws SQLException {
         try (Connection worker = server.connect("defaultRowFetchSize=2");
                 Connection other = server.connect("");

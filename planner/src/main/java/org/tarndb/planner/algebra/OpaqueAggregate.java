@@ -71,6 +71,6 @@ public final class OpaqueAggregate extends SqlAggFunction {
                 template.distinct(),
                 filter,
                 order,
-                template.type());
+                template.type(), template.transition());
     }
 }

@@ -19,12 +19,12 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The binder for user-defined aggregates, which apply their functions to the result of {@code array_agg}. */
+/** The binder for user-defined aggregates. */
 public final class AggregateBinder {
     private AggregateBinder() {}
 
-    /** Returns the aggregate's result for an array with one row of arguments per input row. */
-    public static Expr bind(RoutineDef aggregate, Expr rows, BindContext context) {
+    /** Returns the aggregate's result for a value of {@link Fold#last}. */
+    public static Fold bind(RoutineDef aggregate, Expr last, BindContext context) {
         AggregateBody body =
                 AggregateBody.of(new SqlParser().parse(aggregate.body().text()));
         return context.inStoredSql(aggregate.body(), () -> {
@@ -60,7 +60,7 @@ public final class AggregateBinder {
             Expr finish = body.finish() == null
                     ? new ColumnRef(0, initial.type().unconstrained(), true)
                     : binder.bind(withColumns(body.finish(), columns.subList(0, 1)));
-            return new Fold(rows, initial, step, strict, finish);
+            return new Fold(last, new Fold.Transition(aggregate.name().toString(), initial, step, strict), finish);
         });
     }
 

@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.planner.expr.RowValue;
+import java.util.Collections;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -41,6 +43,7 @@ public final class Coercer {
 
     private final BindContext context;
     private final ParameterTypes parameters;
+    private final Set<Expr> typedFields = Collections.newSetFromMap(new IdentityHashMap<>(0));
     private final IdentityHashMap<Object, SqlType> literalTypes = new IdentityHashMap<>(0);
     private final IdentityHashMap<Object, String> fixedLiterals = new IdentityHashMap<>(0);
     private final IdentityHashMap<QualifiedName, RoutineDef> routines = new IdentityHashMap<>(0);
@@ -250,11 +253,7 @@ public final class Coercer {
 
     /** Checks that a value can be stored in a column. The value is converted to the column's type during execution. */
     public Expr assign(Expr expr, ColumnDef target, Node node) {
-        if (expr.type().kind() == TypeKind.ROW
-                && expr.type().isPseudoType()
-                && target.type().compositeDef() != null) {
-            StatementErrors.locate(node, () -> requireFields(expr.type(), target.type(), Coercions.Context.ASSIGNMENT));
-        }
+        StatementErrors.locate(node, () -> requireConstructor(expr, target.type(), Coercions.Context.ASSIGNMENT));
         if (!Coercions.isAllowed(expr.type(), target.type(), Coercions.Context.ASSIGNMENT)) {
             throw errorAt(
                             node,
@@ -269,8 +268,27 @@ public final class Coercer {
                 node, () -> takesFields ? coerce(expr, target.type()) : resolveLike(expr, target.type()));
     }
 
-    /** Returns a named row type if each field of a record converts to its field. Otherwise throws CANNOT_COERCE. */
-    static SqlType requireFields(SqlType record, SqlType type, Coercions.Context context) {
+    /** Gives a field of a row constructor its type. An untyped literal can still become a field of any type. */
+    Expr resolveField(Expr field) {
+        Expr resolved = resolve(field);
+        if (!isUnknown(field)) {
+            typedFields.add(resolved);
+        }
+        return resolved;
+    }
+
+    /**
+     * Checks the conversion of a record to a named row type, and returns the value. As in PostgreSQL, the record must be
+     * a row constructor or a whole row, and each field must convert. Otherwise throws CANNOT_COERCE.
+     */
+    Expr requireConstructor(Expr value, SqlType type, Coercions.Context context) {
+        SqlType record = value.type();
+        if (record.kind() != TypeKind.ROW || !record.isPseudoType() || type.compositeDef() == null) {
+            return value;
+        }
+        if (!(value instanceof RowValue row)) {
+            throw Casts.cannotCast(record, type);
+        }
         int extra = record.fields().size() - type.fields().size();
         if (extra != 0) {
             throw Casts.cannotCast(record, type)
@@ -279,12 +297,14 @@ public final class Coercer {
         for (int i = 0; i < type.fields().size(); i++) {
             SqlType from = record.fields().get(i).type();
             SqlType to = type.fields().get(i).type();
-            if (!Coercions.isAllowed(from, to, context)) {
+            Expr field = requireConstructor(row.children().get(i), to, context);
+            boolean untyped = from.equals(SqlType.TEXT) && !Exprs.usesColumns(field) && !typedFields.contains(field);
+            if (!untyped && !Coercions.isAllowed(from, to, context)) {
                 throw Casts.cannotCast(record, type)
                         .withDetail("Cannot cast type " + from + " to " + to + " in column " + (i + 1) + ".");
             }
         }
-        return type;
+        return value;
     }
 
     /** Gives the outputs of a query their final types. See {@link QueryPlanner#plan(Query, List)}. */

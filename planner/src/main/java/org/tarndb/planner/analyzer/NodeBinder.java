@@ -237,8 +237,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     private Expr cast(Expr operand, SqlType type) {
+        coercer.requireConstructor(operand, type, Coercions.Context.EXPLICIT);
         if (operand instanceof RowValue row && row.type().isPseudoType() && type.compositeDef() != null) {
-            Coercer.requireFields(row.type(), type, Coercions.Context.EXPLICIT);
             context.references().addConstructor(type);
             List<Expr> fields = new ArrayList<>();
             type.fields().forEach(field -> fields.add(cast(row.children().get(fields.size()), field.type())));
@@ -617,7 +617,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     public Expr visitRowConstructor(RowConstructor node) {
         List<OutputColumn> fields = new ArrayList<>();
         for (OutputColumn value : binder.values(node)) {
-            fields.add(value.map(coercer::resolve).withLabel("f" + (fields.size() + 1)));
+            fields.add(value.map(coercer::resolveField).withLabel("f" + (fields.size() + 1)));
         }
         return RowScope.rowOf(fields);
     }

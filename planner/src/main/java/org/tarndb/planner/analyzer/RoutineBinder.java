@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.planner.expr.Let;
 import org.tarndb.parser.ast.statement.Statement;
@@ -301,6 +302,7 @@ public final class RoutineBinder {
 
     /** Converts an argument. The call checks a domain's length or precision, because a cast would truncate. */
     private Expr convert(Expr value, DomainDef.@Nullable Use domain, ColumnDef target) {
+        context.coercer().requireConstructor(value, target.type(), Coercions.Context.IMPLICIT);
         DomainDef.Use required = target.domain();
         if (required == null) {
             return context.coercer().coerce(value, target.type());

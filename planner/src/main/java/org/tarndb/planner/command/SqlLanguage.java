@@ -1,5 +1,8 @@
 package org.tarndb.planner.command;
 
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.planner.api.ListRows;
 import java.util.Objects;
 import java.time.ZoneId;
@@ -132,6 +135,9 @@ public final class SqlLanguage implements RoutineLanguage {
             Rows rows = result == null ? new ListRows(List.of(), List.of()) : result;
             try {
                 boolean fields = Routines.returnsFields(routine, rows.columns());
+                if (!fields) {
+                    requireSameFields(rows.columns().get(0).type());
+                }
                 return new PendingRows(
                         () -> {
                             try {
@@ -148,6 +154,26 @@ public final class SqlLanguage implements RoutineLanguage {
             } catch (TarnException e) {
                 rows.close();
                 throw e;
+            }
+        }
+
+        /** Rejects a record that differs from the column definition list. Only separate columns are converted. */
+        private void requireSameFields(SqlType actual) {
+            SqlType expected = routine.result().type();
+            if (actual.kind() != TypeKind.ROW
+                    || routine.definition().result().pseudo() != PseudoType.RECORD
+                    || !routine.definition().outputs().isEmpty()) {
+                return;
+            }
+            for (int i = 0; i < expected.fields().size(); i++) {
+                SqlType from = actual.fields().get(i).type();
+                SqlType to = expected.fields().get(i).type();
+                if (from.baseType().kind() != to.baseType().kind()
+                        && !(from.kind().isCharacter() && to.kind().isCharacter())) {
+                    throw new TarnException(
+                                    ErrorCode.DATATYPE_MISMATCH, "returned row does not match the column definition list")
+                            .withDetail("Column " + (i + 1) + " has type " + from + " instead of " + to + ".");
+                }
             }
         }
 

@@ -162,6 +162,7 @@ public final class Exprs {
         if (!(node instanceof Call call)) {
             return node instanceof Subquery
                     || node instanceof DomainCheck
+ || node instanceof Fold
                     || (node instanceof AnyElement any && !any.isEquality());
         }
         if (!(call.function() instanceof Intrinsic operator)) {

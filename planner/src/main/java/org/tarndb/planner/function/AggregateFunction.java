@@ -45,6 +45,8 @@ public enum AggregateFunction {
     HYPOTHETICAL_DENSE_RANK,
     HYPOTHETICAL_PERCENT_RANK,
     HYPOTHETICAL_CUME_DIST,
+    /** An aggregate from CREATE AGGREGATE. */
+    USER_DEFINED,
     /** A bit mask of the argument columns that are not in the row's grouping set. */
     GROUPING
 }

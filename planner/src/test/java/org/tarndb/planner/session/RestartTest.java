@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import org.junit.jupiter.api.Test;
+import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -74,6 +76,21 @@ class RestartTest {
         Call<String> update = startBlocked("update", "UPDATE t SET n = n + " + increment + " WHERE abs(id) = 1");
         clearSoftReference("runtime", "context", "keyMoves", "start");
         assertEquals(List.of(state, outcome), List.of(commitAndReadState(), update.result()));
+    }
+
+    @Test
+    void sendsEachNoticeOnce() {
+        Client client = db.connect();
+        List<String> notices = new ArrayList<>();
+        client.session().setNoticeListener(notice -> notices.add(notice.message()));
+        client.run("CREATE FUNCTION say(n int) RETURNS int LANGUAGE plpgsql AS 'BEGIN RAISE NOTICE ''%'', n; RETURN n; END'");
+        holder.run("SELECT * FROM t WHERE id = 2 FOR UPDATE");
+        startBlocked("large", "UPDATE t SET n = n + 1");
+        Call<String> small = scheduler.actor("small")
+                .call(() -> client.outcome("UPDATE t SET n = n * 10 WHERE id = (SELECT say(1) * say(1))"));
+        assertTrue(small.isBlocked());
+        assertEquals("[[6009, 10]]", commitAndReadState());
+        assertEquals(List.of("1", "1"), notices);
     }
 
     /** Acts as the garbage collector, which a test could otherwise provoke only by filling the heap. */

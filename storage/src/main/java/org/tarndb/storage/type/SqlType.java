@@ -202,6 +202,9 @@ public abstract class SqlType {
      * @throws TarnException FEATURE_NOT_SUPPORTED if the element type is an array
      */
     public static SqlType array(SqlType element) {
+        if (element.kind == TypeKind.VOID) {
+            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "type void has no array type");
+        }
         return new ArrayType(element);
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.expr.Fold;
 import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.tarndb.storage.type.SqlType;
  *
  * @param function the overload, or null for GROUPING
  * @param order the keys of WITHIN GROUP, or of an ORDER BY among the arguments
+ * @param transition the computation of a user-defined aggregate, or null
  * @param repetition a number that distinguishes equal volatile calls, each of which is evaluated
  */
 record BoundCall(
@@ -39,6 +41,7 @@ record BoundCall(
         @Nullable Expr filter,
         @Nullable BoundWindow window,
         boolean ignoreNulls,
+        Fold.@Nullable Transition transition,
         int repetition) {
     ResolvedCall overload() {
         return Objects.requireNonNull(function);
@@ -72,7 +75,7 @@ record BoundCall(
     }
 
     BoundCall repeat() {
-        return new BoundCall(kind, function, arguments, distinct, order, filter, window, ignoreNulls, repetition + 1);
+        return new BoundCall(kind, function, arguments, distinct, order, filter, window, ignoreNulls, transition, repetition + 1);
     }
 
     /**
@@ -93,7 +96,7 @@ record BoundCall(
                     key.descending(),
                     key.nullsFirst()));
         }
-        return new BoundCall(kind, function, values, distinct, keys, condition, window, ignoreNulls, repetition);
+        return new BoundCall(kind, function, values, distinct, keys, condition, window, ignoreNulls, transition, repetition);
     }
 
     boolean usesOnlyOuterColumns() {
@@ -107,12 +110,12 @@ record BoundCall(
         return new AggregateCall(
                 function == null
                         ? AggregateFunction.GROUPING
-                        : function.definition().implementation(AggregateFunction.class),
+                        : transition != null ? AggregateFunction.USER_DEFINED : function.definition().implementation(AggregateFunction.class),
                 arguments.stream().map(columns::applyAsInt).toList(),
                 distinct,
                 filter == null ? AggregateCall.NO_FILTER : columns.applyAsInt(filter),
                 OrderKey.toSortKeys(order, columns),
-                type());
+                type(), transition);
     }
 
     /** Converts a window call like {@link #toAggregate}. */

@@ -1,5 +1,9 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.planner.analyzer.AggregateBinder;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Fold;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -40,16 +44,16 @@ final class CallBinder {
         if (routine != null && !routine.routine().definition().isAggregate()) {
             checkClauses(node, routine.call().definition().kind());
             context.recordCall(routine.routine());
-            return new BoundCall(kind, routine.call(), routine.arguments(), false, List.of(), null, null, false, 0);
+            return new BoundCall(kind, routine.call(), routine.arguments(), false, List.of(), null, null, false, null, 0);
         }
         node.arguments().stream().filter(NamedArgument.class::isInstance).forEach(binder::bindOperand); // Rejects them.
         if (kind == CallKind.GROUPING) {
             BindContext.checkLimit(arguments.size(), Integer.SIZE - 1, "arguments of GROUPING");
-            return new BoundCall(kind, null, arguments, false, List.of(), null, null, false, 0);
+            return new BoundCall(kind, null, arguments, false, List.of(), null, null, false, null, 0);
         }
         int directArgumentCount = arguments.size();
         node.withinGroup().forEach(item -> arguments.add(binder.bindOperand(item.expression())));
-        // A user-defined aggregate is computed from the array of its arguments.
+        // A user-defined aggregate accepts the same clauses as array_agg over the row of its arguments.
         List<Expr> inputs = routine == null
                 ? arguments
                 : List.of(RowScope.rowOf(routine.arguments().stream()
@@ -80,15 +84,19 @@ final class CallBinder {
         BoundWindow window = node.over() == null
                 ? null
                 : Objects.requireNonNull(scope.calls()).windows().bind(node.over());
+        Fold.Transition transition = routine == null
+                ? null
+                : AggregateBinder.bind(routine.routine().definition(), Literal.ofNull(SqlType.UNKNOWN), context).transition();
         return new BoundCall(
                 kind,
-                function,
+                transition == null ? function : function.withResultType(transition.resultType()),
                 routine == null ? typed.subList(0, directArgumentCount) : typed,
                 node.distinct(),
                 order,
                 filter,
                 window,
                 node.nullTreatment() == FunctionCall.NullTreatment.IGNORE,
+ transition,
                 0);
     }
 

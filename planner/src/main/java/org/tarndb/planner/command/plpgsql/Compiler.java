@@ -1,5 +1,9 @@
 package org.tarndb.planner.command.plpgsql;
 
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.expression.Literal;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -36,6 +40,8 @@ import org.tarndb.storage.type.TypeOids;
 
 /** The compiler from the syntax tree of PL/pgSQL to {@link Step}s. It handles blocks, control flow and results. */
 final class Compiler {
+    private static final String RECORD_MISMATCH = "returned record type does not match expected record type";
+
     /** The routine, or null for a DO block. */
     private final @Nullable Routine routine;
 
@@ -545,8 +551,13 @@ final class Compiler {
         if (converter.type().kind() != TypeKind.ROW) {
             return frame -> value.evaluate(frame, converter);
         }
+        boolean untyped = hasUntypedField(node.value());
         return frame -> {
             Object row = value.evaluate(frame);
+            if (untyped) {
+                throw new TarnException(ErrorCode.DATATYPE_MISMATCH, RECORD_MISMATCH)
+                        .withHint("Cast each string constant and NULL in the row to the type of its field.");
+            }
             SqlType type = frame.lastType;
             if (row == null || type.equals(converter.type())) {
                 return row;
@@ -559,9 +570,19 @@ final class Compiler {
             Converter.requireSameTypes(
                     type.fields(),
                     converter.type().fields(),
-                    "returned record type does not match expected record type");
+                    RECORD_MISMATCH);
             return converter.convert(row, type, frame);
         };
+    }
+
+    /** Returns whether an expression constructs a row with a field of type unknown, which matches no declared type. */
+    private static boolean hasUntypedField(PlStatement.Sql value) {
+        return value.statement() instanceof Select select
+                && select.items().size() == 1
+                && select.items().get(0) instanceof SelectItem.SelectExpression item
+                && item.expression() instanceof RowConstructor row
+                && row.values().stream()
+                        .anyMatch(field -> field instanceof Literal.StringLiteral || field instanceof Literal.NullLiteral);
     }
 
     /** Returns the same instance that NEW and OLD start with, which makes comparisons cheap. */

@@ -25,7 +25,11 @@ public abstract class Accumulator {
     public abstract void clear(int group);
     /** Adds the rows of one group to another. They count as later rows. Requires {@link #isMergeable}. */
     public abstract void merge(int target, int source);
-    /** Returns false if the state consists of the rows themselves. Each result can then be written only once, in group order and after the last row. */
+    /** Returns whether the state consists of the rows themselves. Each result can then be written only once, in group order and after the last row. */
+    public boolean isBuffering() {
+        return false;
+    }
+
     public boolean isMergeable() {
         return true;
     }

@@ -75,6 +75,7 @@ public final class Accumulators {
                     HYPOTHETICAL_CUME_DIST -> new OrderedSetAccumulator(call, inputTypes, context);
 
             case ANY_VALUE -> new ObjectReduction(types.get(0), (first, later) -> first, memory);
+            case USER_DEFINED -> FoldAccumulator.of(call, inputTypes, memory, context);
             case GROUPING -> throw TarnException.internal(call.function() + " has no state");
         };
     }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.aggregate;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.Fold;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -14,6 +16,7 @@ import org.tarndb.storage.type.SqlType;
  * @param filter the BOOLEAN input column that holds the FILTER condition, or {@link #NO_FILTER}
  * @param order the sort keys from WITHIN GROUP or from an ORDER BY inside the call
  * @param type the result type
+ * @param transition the computation of a user-defined aggregate, or null
  */
 public record AggregateCall(
         AggregateFunction function,
@@ -21,7 +24,7 @@ public record AggregateCall(
         boolean distinct,
         int filter,
         List<SortKey> order,
-        SqlType type) {
+        SqlType type, Fold.@Nullable Transition transition) {
     public static final int NO_FILTER = -1;
 
     public AggregateCall {
@@ -30,7 +33,7 @@ public record AggregateCall(
     }
 
     public static AggregateCall of(AggregateFunction function, SqlType type, Integer... arguments) {
-        return new AggregateCall(function, List.of(arguments), false, NO_FILTER, List.of(), type);
+        return new AggregateCall(function, List.of(arguments), false, NO_FILTER, List.of(), type, null);
     }
 
     /** Returns the input columns that DISTINCT compares. */
@@ -42,7 +45,7 @@ public record AggregateCall(
     public int[] stateColumns() {
         IntStream argumentColumns = arguments.stream().mapToInt(Integer::intValue);
         boolean ordered = switch (function) {
-            case STRING_AGG,
+            case USER_DEFINED, STRING_AGG,
                     ARRAY_AGG,
                     JSON_AGG,
                     JSON_AGG_STRICT,
@@ -68,7 +71,7 @@ public record AggregateCall(
         String list = function == AggregateFunction.COUNT_STAR
                 ? "*"
                 : arguments.stream().map(column -> "$" + column).collect(Collectors.joining(", "));
-        return (function == AggregateFunction.COUNT_STAR ? "COUNT" : function.name())
+        return (function == AggregateFunction.COUNT_STAR ? "COUNT" : transition != null ? transition.name() : function.name())
                 + "("
                 + (distinct ? "DISTINCT " : "")
                 + list

@@ -84,6 +84,11 @@ abstract class BufferingAccumulator extends Accumulator {
     }
 
     @Override
+    public final boolean isBuffering() {
+        return true;
+    }
+
+    @Override
     public final boolean isMergeable() {
         return false;
     }

@@ -72,7 +72,7 @@ final class FrameAggregate implements CallEvaluator {
             head.reset();
             tail.reset();
         }
-        if (extendsPrevious && accumulator.isMergeable()) {
+        if (extendsPrevious && !accumulator.isBuffering()) {
             addFrame(row, end, to);
         } else {
             compute(row, from, to);

@@ -162,11 +162,11 @@ class AggregateTest {
     @Test
     void distinctValuesCountOnce() {
         AggregateCall count = new AggregateCall(
-                AggregateFunction.COUNT, List.of(0), true, AggregateCall.NO_FILTER, List.of(), SqlType.BIGINT);
+                AggregateFunction.COUNT, List.of(0), true, AggregateCall.NO_FILTER, List.of(), SqlType.BIGINT, null);
         assertEquals(2L, aggregate(count, MONEY, decimal("1.00"), decimal("1.00"), null, decimal("2.00")));
         assertEquals(2L, aggregate(count, SqlType.DOUBLE, 0.0, -0.0, Double.NaN, Double.NaN));
         AggregateCall sum = new AggregateCall(
-                AggregateFunction.SUM, List.of(0), true, AggregateCall.NO_FILTER, List.of(), SqlType.BIGINT);
+                AggregateFunction.SUM, List.of(0), true, AggregateCall.NO_FILTER, List.of(), SqlType.BIGINT, null);
         assertEquals(3L, aggregate(sum, SqlType.INTEGER, 1L, 2L, 2L, 1L));
     }
 
@@ -238,7 +238,7 @@ class AggregateTest {
             TestRows input = new TestRows(types, rows, 1 + random.nextInt(1500), random.nextBoolean());
             List<AggregateCall> calls = List.of(
                     AggregateCall.of(AggregateFunction.COUNT, SqlType.BIGINT, 2),
-                    new AggregateCall(AggregateFunction.SUM, List.of(2), false, 3, List.of(), SqlType.BIGINT));
+                    new AggregateCall(AggregateFunction.SUM, List.of(2), false, 3, List.of(), SqlType.BIGINT, null));
             List<String> expected = model.entrySet().stream()
                     .map(entry -> "[" + entry.getKey() + ", " + entry.getValue()[0] + ", " + entry.getValue()[1] + "]")
                     .sorted()
