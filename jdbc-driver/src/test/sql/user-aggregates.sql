@@ -63,7 +63,12 @@ SELECT * FROM v;
 CREATE FUNCTION add_length(total bigint, value text) RETURNS bigint STRICT RETURN total + length(value);
 CREATE AGGREGATE total_length(text) (SFUNC = add_length, STYPE = bigint, INITCOND = '0');
 SELECT total_length(repeat('x', 100000 + i)) FROM generate_series(1, 1500) i;
+--> 151125750
 CREATE SEQUENCE steps;
 CREATE FUNCTION count_step(bigint, int) RETURNS bigint LANGUAGE sql AS $$ SELECT nextval('steps') $$;
 CREATE AGGREGATE last_step(int) (SFUNC = count_step, STYPE = bigint);
 SELECT last_step(i) OVER (ORDER BY i) FROM generate_series(1, 4) i;
+--> 1
+--> 2
+--> 3
+--> 4

@@ -2,15 +2,20 @@
 a: CREATE TABLE t (n int); CREATE FUNCTION f() RETURNS text RETURN 'old'
 a: CREATE FUNCTION g() RETURNS bigint LANGUAGE sql AS 'SELECT -1'
 b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT f(), g()
+--> b: [[old, -1]]
 a: INSERT INTO t VALUES (1); CREATE OR REPLACE FUNCTION f() RETURNS text RETURN 'new'
 a: CREATE OR REPLACE FUNCTION g() RETURNS bigint LANGUAGE sql AS 'SELECT count(*) FROM t'
 a: CREATE FUNCTION h() RETURNS int RETURN 1
 b: SELECT f(), g(), h(), count(*) FROM t
+--> b: [[new, 0, 1, 0]]
 a: DROP FUNCTION f
 b: SELECT f() FROM pg_class LIMIT 1
+--> b: error 42883
 
 -- So does a check.
 a: CREATE FUNCTION valid(n int) RETURNS boolean LANGUAGE sql AS 'SELECT true'; CREATE TABLE t (n int CHECK (valid(n)))
 b: BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT 1
+--> b: [[1]]
 a: CREATE OR REPLACE FUNCTION valid(n int) RETURNS boolean LANGUAGE sql AS 'SELECT n > 0'
 b: INSERT INTO t VALUES (0)
+--> b: error 23514

@@ -144,8 +144,13 @@ class JavaClientsTest {
         try (Connection connection = server.connect("preferQueryMode=simple");
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE PROCEDURE commits() LANGUAGE plpgsql AS 'BEGIN COMMIT; END'");
-            for (String sql : List.of("CALL commits(); SELECT 1", "SELECT 1; CALL commits()", "COMMIT; CALL commits()")) {
-                assertEquals("2D000", assertThrows(SQLException.class, () -> statement.execute(sql)).getSQLState(), sql);
+            for (String sql :
+                    List.of("CALL commits(); SELECT 1", "SELECT 1; CALL commits()", "COMMIT; CALL commits()")) {
+                assertEquals(
+                        "2D000",
+                        assertThrows(SQLException.class, () -> statement.execute(sql))
+                                .getSQLState(),
+                        sql);
             }
             statement.execute("CALL commits();");
         }

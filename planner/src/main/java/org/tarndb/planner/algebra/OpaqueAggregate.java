@@ -71,6 +71,7 @@ public final class OpaqueAggregate extends SqlAggFunction {
                 template.distinct(),
                 filter,
                 order,
-                template.type(), template.transition());
+                template.type(),
+                template.transition());
     }
 }

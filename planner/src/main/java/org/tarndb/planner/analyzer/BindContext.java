@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.storage.catalog.Volatility;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.EnumSet;
@@ -37,6 +36,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;

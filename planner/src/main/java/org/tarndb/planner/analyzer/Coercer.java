@@ -1,11 +1,10 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.planner.expr.RowValue;
-import java.util.Collections;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +24,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -268,13 +268,11 @@ public final class Coercer {
                 node, () -> takesFields ? coerce(expr, target.type()) : resolveLike(expr, target.type()));
     }
 
-    /** Gives a field of a row constructor its type. An untyped literal can still become a field of any type. */
-    Expr resolveField(Expr field) {
-        Expr resolved = resolve(field);
-        if (!isUnknown(field)) {
-            typedFields.add(resolved);
+    /** Records whether a field of a row constructor has a type. An untyped literal can become a field of any type. */
+    void addField(Expr field) {
+        if (field.type().equals(SqlType.TEXT)) {
+            typedFields.add(field);
         }
-        return resolved;
     }
 
     /**

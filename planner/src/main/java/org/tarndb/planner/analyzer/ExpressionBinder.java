@@ -94,7 +94,9 @@ public final class ExpressionBinder {
     /** Binds an operand that will be converted to a type. {@code CURRENT_TIME} may be converted to TIME. */
     Expr bindFor(Expression node, SqlType type) {
         if (node instanceof RowConstructor row && type.compositeDef() != null) {
-            return RowScope.rowOf(values(row, type.fields()));
+            List<OutputColumn> fields = values(row, type.fields());
+            fields.forEach(field -> context.coercer().addField(field.expr()));
+            return RowScope.rowOf(fields);
         }
         return type.kind() == TypeKind.TIME ? bindComparand(node) : bindOperand(node);
     }

@@ -617,7 +617,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     public Expr visitRowConstructor(RowConstructor node) {
         List<OutputColumn> fields = new ArrayList<>();
         for (OutputColumn value : binder.values(node)) {
-            fields.add(value.map(coercer::resolveField).withLabel("f" + (fields.size() + 1)));
+            coercer.addField(value.expr());
+            fields.add(value.map(coercer::resolve).withLabel("f" + (fields.size() + 1)));
         }
         return RowScope.rowOf(fields);
     }

@@ -1,11 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.planner.function.Coercions;
-import org.tarndb.storage.catalog.PseudoType;
-import org.tarndb.planner.expr.Let;
-import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.plpgsql.PlStatement;
-import org.tarndb.storage.catalog.Volatility;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -15,8 +9,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -26,8 +18,10 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.NamedArgument;
+import org.tarndb.parser.ast.plpgsql.PlStatement;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
@@ -40,10 +34,12 @@ import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Let;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
@@ -55,9 +51,11 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -220,7 +218,8 @@ public final class RoutineBinder {
         positions.stream()
                 .skip(values.size())
                 .forEach(position -> all.add(bindDefault(definition.parameters().get(position), context)));
-        Routine routine = withDomains(withDomains(match.instantiate(Exprs.types(all)), match, all, false), match, all, true);
+        Routine routine =
+                withDomains(withDomains(match.instantiate(Exprs.types(all)), match, all, false), match, all, true);
         List<Expression> nodes = values(node);
         SortedMap<Integer, List<Expr>> byParameter = new TreeMap<>();
         for (int i = 0; i < all.size(); i++) {
@@ -261,7 +260,10 @@ public final class RoutineBinder {
                     && pseudo.isCompatible() == compatible
                     && !Coercer.isUnknown(values.get(i))) {
                 DomainDef.Use domain = i < nodes.size() ? context.domains().of(nodes.get(i)) : null;
-                domains.add(pseudo.isArray() && !isExpanded(match, position) ? ExpressionDomains.element(domain, false) : domain);
+                domains.add(
+                        pseudo.isArray() && !isExpanded(match, position)
+                                ? ExpressionDomains.element(domain, false)
+                                : domain);
             }
         }
         DomainDef.Use common = ExpressionDomains.common(domains.stream());
@@ -337,7 +339,9 @@ public final class RoutineBinder {
         String text = definition.body().text();
         if (definition.language().equals(RoutineDef.SQL)) {
             List<ScriptStatement> statements = ScriptSplitter.split(text);
-            return statements.size() == 1 ? new SqlParser().parse(statements.get(0).text()) : null;
+            return statements.size() == 1
+                    ? new SqlParser().parse(statements.get(0).text())
+                    : null;
         }
         PlStatement.Block block = new SqlParser().parseProgram(text, () -> {}).block();
         return block.declarations().isEmpty()
@@ -375,8 +379,7 @@ public final class RoutineBinder {
     private @Nullable Expr inline(Routine routine, List<Expr> arguments) {
         RoutineDef definition = routine.definition();
         List<ColumnDef> inputs = routine.inputs();
-        if ((!definition.language().equals(RoutineDef.SQL)
-                        && definition.volatility() != Volatility.IMMUTABLE)
+        if ((!definition.language().equals(RoutineDef.SQL) && definition.volatility() != Volatility.IMMUTABLE)
                 || definition.attributes().securityDefiner() // Even its names are resolved as its owner.
                 || !Set.of("search_path")
                         .containsAll(definition.attributes().settings().keySet())

@@ -1,13 +1,9 @@
 package org.tarndb.planner.command;
 
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.catalog.PseudoType;
-import org.tarndb.storage.type.TypeKind;
-import org.tarndb.planner.api.ListRows;
-import java.util.Objects;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -16,6 +12,7 @@ import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.Routines;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Rows;
@@ -25,10 +22,13 @@ import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The language of routines whose body is a list of SQL statements. The last statement returns the result. */
 public final class SqlLanguage implements RoutineLanguage {
@@ -113,9 +113,15 @@ public final class SqlLanguage implements RoutineLanguage {
                     }
                     if (hasResult && i == texts.size() - 1) {
                         return pending(
-                                statements.execute(statement, values, routine.isReadOnly(), maxRows).rows(), call, results);
+                                statements
+                                        .execute(statement, values, routine.isReadOnly(), maxRows)
+                                        .rows(),
+                                call,
+                                results);
                     }
-                    try (Rows rows = statements.execute(statement, values, routine.isReadOnly(), 0).rows()) {
+                    try (Rows rows = statements
+                            .execute(statement, values, routine.isReadOnly(), 0)
+                            .rows()) {
                         while (rows != null && rows.next()) {
                             call.context().cancellation().throwIfCancelled();
                         }
@@ -143,7 +149,10 @@ public final class SqlLanguage implements RoutineLanguage {
                             try {
                                 boolean found = rows.next();
                                 if (found) {
-                                    results.accept(read(rows, fields, call.context().session().zone()));
+                                    results.accept(read(
+                                            rows,
+                                            fields,
+                                            call.context().session().zone()));
                                 }
                                 return found;
                             } catch (TarnException e) {
@@ -171,7 +180,8 @@ public final class SqlLanguage implements RoutineLanguage {
                 if (from.baseType().kind() != to.baseType().kind()
                         && !(from.kind().isCharacter() && to.kind().isCharacter())) {
                     throw new TarnException(
-                                    ErrorCode.DATATYPE_MISMATCH, "returned row does not match the column definition list")
+                                    ErrorCode.DATATYPE_MISMATCH,
+                                    "returned row does not match the column definition list")
                             .withDetail("Column " + (i + 1) + " has type " + from + " instead of " + to + ".");
                 }
             }

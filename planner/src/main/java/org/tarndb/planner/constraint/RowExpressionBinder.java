@@ -1,6 +1,5 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.storage.catalog.Volatility;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
@@ -21,9 +20,9 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.Coercions;
-import org.tarndb.planner.function.Function;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 

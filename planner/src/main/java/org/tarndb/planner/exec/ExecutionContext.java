@@ -190,10 +190,6 @@ public final class ExecutionContext implements PooledContext {
         bindings.onDemand = onDemand;
     }
 
-    public void setOrderSensitive() {
-        bindings.orderSensitive = true;
-    }
-
     /** Returns whether some operator works row by row, so that others must not read ahead to fill a batch. */
     public boolean isOrderSensitive() {
         return bindings.orderSensitive;

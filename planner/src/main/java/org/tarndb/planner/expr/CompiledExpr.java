@@ -1,6 +1,5 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.catalog.Volatility;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +9,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.ObjectVector;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.Representation;

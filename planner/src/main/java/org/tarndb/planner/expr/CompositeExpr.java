@@ -1,7 +1,7 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.catalog.Volatility;
 import java.util.List;
+import org.tarndb.storage.catalog.Volatility;
 
 /** An expression that supplies its own traversal and evaluator. */
 public sealed interface CompositeExpr extends Expr

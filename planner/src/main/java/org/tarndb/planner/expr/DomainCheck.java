@@ -1,6 +1,5 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.catalog.Volatility;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
@@ -9,6 +8,7 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;

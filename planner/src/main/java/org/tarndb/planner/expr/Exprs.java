@@ -1,6 +1,5 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -162,7 +162,7 @@ public final class Exprs {
         if (!(node instanceof Call call)) {
             return node instanceof Subquery
                     || node instanceof DomainCheck
- || node instanceof Fold
+                    || node instanceof Fold
                     || (node instanceof AnyElement any && !any.isEquality());
         }
         if (!(call.function() instanceof Intrinsic operator)) {

@@ -55,8 +55,11 @@ public record Fold(Expr last, Transition transition, Expr finish) implements Com
     public CompiledExpr compile() {
         CompiledExpr result = ExprCompiler.compile(finish);
         return new RowWiseEvaluator(this, (values, context) -> {
-            Object state = values[0] == null ? values[1] : SqlType.elements(values[0]).get(0);
-            ColumnVector[] columns = {ColumnVector.constant(transition.initial.type().representation(), state, 1)};
+            Object state =
+                    values[0] == null ? values[1] : SqlType.elements(values[0]).get(0);
+            ColumnVector[] columns = {
+                ColumnVector.constant(transition.initial.type().representation(), state, 1)
+            };
             return result.evaluate(Batch.of(columns, 1), context).get(0);
         });
     }

@@ -1,6 +1,5 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.catalog.Volatility;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.pattern.LikePattern;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
 

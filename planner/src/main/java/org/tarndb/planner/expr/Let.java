@@ -1,11 +1,11 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.catalog.Volatility;
 import java.util.Arrays;
 import java.util.List;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.SqlType;
 
 /**

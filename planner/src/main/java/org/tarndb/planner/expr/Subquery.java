@@ -1,10 +1,10 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.catalog.Volatility;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.SqlType;
 
 /**

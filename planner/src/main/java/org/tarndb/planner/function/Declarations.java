@@ -1,11 +1,11 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.Function.NullPolicy;
 import org.tarndb.planner.function.FunctionDefinition.Kind;
+import org.tarndb.storage.catalog.Volatility;
 
 /**
  * The collector of a library's functions. Each has a signature, a description and an implementation. Signatures use

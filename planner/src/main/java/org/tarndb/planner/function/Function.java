@@ -1,6 +1,7 @@
 package org.tarndb.planner.function;
 
 import org.tarndb.storage.catalog.Volatility;
+
 /** A function or operator that an expression can call. Built-in ones are compared by identity. */
 public sealed interface Function permits Intrinsic, FunctionDefinition {
     /** The conditions under which a function returns NULL. */

@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.function.Declarations.Declaration;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.SqlType;
 
 /** One overload of a function or operator in the {@link FunctionRegistry}, or a stored function. Immutable. */

@@ -1,6 +1,7 @@
 package org.tarndb.planner.function;
 
 import org.tarndb.storage.catalog.Volatility;
+
 /** The operators that have vectorized evaluators and that the optimizer reasons about. Arithmetic is on numbers only. */
 public enum Intrinsic implements Function {
     ADD("+"),

@@ -1,8 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.catalog.DomainDef;
-import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -10,12 +7,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Parameter;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * A stored function or procedure with the actual types of one call. Immutable.

@@ -1,8 +1,8 @@
 package org.tarndb.planner.function;
 
-import java.util.function.BooleanSupplier;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.RoutineDef;

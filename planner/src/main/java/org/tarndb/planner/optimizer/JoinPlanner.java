@@ -1,6 +1,5 @@
 package org.tarndb.planner.optimizer;
 
-import org.tarndb.planner.expr.Exprs;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -24,6 +23,7 @@ import org.tarndb.planner.exec.join.NestedLoopJoin;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;

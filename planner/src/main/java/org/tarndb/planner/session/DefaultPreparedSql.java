@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.exec.statement.LockingPlan;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +22,7 @@ import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
+import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;

@@ -226,7 +226,8 @@ public final class DefaultSession implements Session {
     }
 
     void notice(Notice notice) {
-        if (notice.severity().isSent(Objects.requireNonNull(settings.get("client_min_messages"))) && sentNotices.add(notice)) {
+        if (notice.severity().isSent(Objects.requireNonNull(settings.get("client_min_messages")))
+                && sentNotices.add(notice)) {
             notices.accept(notice);
         }
     }

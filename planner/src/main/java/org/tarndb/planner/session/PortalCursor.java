@@ -1,8 +1,8 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.api.PreparedSql;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.function.NestedStatements;

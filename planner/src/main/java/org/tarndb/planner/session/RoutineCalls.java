@@ -1,13 +1,11 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.function.RoutineLanguage.PendingRows;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
@@ -23,6 +21,7 @@ import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.RoutineLanguage.Body;
 import org.tarndb.planner.function.RoutineLanguage.Invocation;
+import org.tarndb.planner.function.RoutineLanguage.PendingRows;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Authorizer;
@@ -125,7 +124,10 @@ final class RoutineCalls {
     /** Returns the newest definition of a routine that a trigger or a constraint has found in an old read snapshot. */
     private Routine current(Routine routine) {
         return session.transaction().usesSnapshot()
-                        && session.transaction().latestCatalog().object(routine.definition().id()) instanceof RoutineDef newest
+                        && session.transaction()
+                                        .latestCatalog()
+                                        .object(routine.definition().id())
+                                instanceof RoutineDef newest
                         && !newest.equals(routine.definition())
                 ? new Routine(newest, routine.parameters(), routine.result(), routine.table())
                 : routine;
@@ -160,7 +162,11 @@ final class RoutineCalls {
             return runAs(
                     owner,
                     attributes.settings(),
-                    () -> session.executor().inNewContext(caller, caller.cancellation(), own -> invoke(routine, new Invocation(arguments, own, rows, trigger), onDemand)));
+                    () -> session.executor()
+                            .inNewContext(
+                                    caller,
+                                    caller.cancellation(),
+                                    own -> invoke(routine, new Invocation(arguments, own, rows, trigger), onDemand)));
         } catch (StackOverflowError e) {
             throw StackDepth.exceeded(); // A deep expression can need more than the checked reserve.
         } finally {
@@ -227,7 +233,10 @@ final class RoutineCalls {
             Invocation set = check == null
                     ? call
                     : new Invocation(
-                            call.arguments(), call.context(), row -> rows.accept(checked(row, check, call.context())), null);
+                            call.arguments(),
+                            call.context(),
+                            row -> rows.accept(checked(row, check, call.context())),
+                            null);
             return onDemand ? compiled.body.open(set) : compiled.body.invoke(set);
         }
         Object result = compiled.body.invoke(call);

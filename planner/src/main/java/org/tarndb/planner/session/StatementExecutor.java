@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.exec.Plan;
 import java.io.Reader;
 import java.io.Writer;
 import java.util.ArrayDeque;
@@ -28,6 +27,7 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.command.CallPlan;
+import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
@@ -292,7 +292,9 @@ final class StatementExecutor {
         } finally {
             running = outer;
             if (!mode.isCursor() || calls == 0) {
-                context.freezeSession(); // A routine's cursor computes each row with the user and settings of its FETCH.
+                context
+                        .freezeSession(); // A routine's cursor computes each row with the user and settings of its
+                                          // FETCH.
             }
             if (caller == null) {
                 endOutermost(result != null);
@@ -799,7 +801,9 @@ final class StatementExecutor {
 
         @Override
         public boolean canEndTransaction() {
-            return ownsTransaction && subtransactions == 0 && !session.routines().isAtomic();
+            return ownsTransaction
+                    && subtransactions == 0
+                    && !session.routines().isAtomic();
         }
 
         @Override
@@ -852,7 +856,9 @@ final class StatementExecutor {
             joinTransaction();
             return transaction
                     .current()
-                    .whileUsing(caller::usesTable, () -> call(statement, values, onDemand ? Mode.CURSOR : Mode.NORMAL, limit));
+                    .whileUsing(
+                            caller::usesTable,
+                            () -> call(statement, values, onDemand ? Mode.CURSOR : Mode.NORMAL, limit));
         }
 
         private Result call(Supplier<DefaultPreparedSql> statement, Parameters values, Mode mode, long limit) {
@@ -911,9 +917,13 @@ final class StatementExecutor {
             String key = name == null || name.isEmpty() ? session.objects().newPortalName() : name;
             session.objects().add(key, portal);
             try (Cancellation.Registration link = portal.cancellation().follow(caller.cancellation())) {
-                Rows rows = Objects.requireNonNull(
-                        call(() -> prepared, values, readOnly ? Mode.READ_ONLY_CURSOR : Mode.CURSOR, 0, portal.cancellation())
-                                .rows());
+                Rows rows = Objects.requireNonNull(call(
+                                () -> prepared,
+                                values,
+                                readOnly ? Mode.READ_ONLY_CURSOR : Mode.CURSOR,
+                                0,
+                                portal.cancellation())
+                        .rows());
                 portal.start(rows, scroll ? session.newBuffer(rows.columns()) : null);
                 if (!Objects.requireNonNull(prepared.parsed().variables())
                         .tables()

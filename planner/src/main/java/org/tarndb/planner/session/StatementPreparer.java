@@ -170,7 +170,8 @@ final class StatementPreparer {
     /** Returns a plan that is valid for the view and that the user may run, replanning if necessary. */
     StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView read, StatementContext context) {
         Statement statement = prepared.parsed().statement();
-        ReadView view = statement instanceof Commit || statement instanceof Rollback ? read : transaction.forPlanning(read);
+        ReadView view =
+                statement instanceof Commit || statement instanceof Rollback ? read : transaction.forPlanning(read);
         PlannedStatement planned = prepared.planned();
         if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
             ParsedStatement parsed = prepared.parsedForReplanning(context.cancellation());

@@ -1,6 +1,5 @@
 package org.tarndb.planner.system;
 
-import org.tarndb.storage.catalog.Volatility;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.ArrayList;
@@ -38,6 +37,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Mode;
 import org.tarndb.storage.catalog.RoutineDef.Parameter;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.TypeOids;
 
 /** The system views that describe functions and procedures. */

@@ -133,7 +133,19 @@ class SortAndSetTest {
     /** Uses keys that are equal, differ within the 64-bit sort prefix, or differ only after it. */
     @ParameterizedTest
     @EnumSource(
-            names = {"UNKNOWN", "BIT", "VARBIT", "JSON", "JSONB", "ENUM", "ARRAY", "ROW", "OID_ALIAS", "REFCURSOR", "VOID"},
+            names = {
+                "UNKNOWN",
+                "BIT",
+                "VARBIT",
+                "JSON",
+                "JSONB",
+                "ENUM",
+                "ARRAY",
+                "ROW",
+                "OID_ALIAS",
+                "REFCURSOR",
+                "VOID"
+            },
             mode = EnumSource.Mode.EXCLUDE)
     void sortOrderMatchesComparisonForEveryType(TypeKind kind) {
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.catalog.Volatility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,6 +22,7 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.Declarations.Declaration;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;

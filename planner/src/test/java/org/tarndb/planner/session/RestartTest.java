@@ -1,14 +1,14 @@
 package org.tarndb.planner.session;
 
-import org.junit.jupiter.api.Test;
-import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.ref.Reference;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -83,10 +83,12 @@ class RestartTest {
         Client client = db.connect();
         List<String> notices = new ArrayList<>();
         client.session().setNoticeListener(notice -> notices.add(notice.message()));
-        client.run("CREATE FUNCTION say(n int) RETURNS int LANGUAGE plpgsql AS 'BEGIN RAISE NOTICE ''%'', n; RETURN n; END'");
+        client.run(
+                "CREATE FUNCTION say(n int) RETURNS int LANGUAGE plpgsql AS 'BEGIN RAISE NOTICE ''%'', n; RETURN n; END'");
         holder.run("SELECT * FROM t WHERE id = 2 FOR UPDATE");
         startBlocked("large", "UPDATE t SET n = n + 1");
-        Call<String> small = scheduler.actor("small")
+        Call<String> small = scheduler
+                .actor("small")
                 .call(() -> client.outcome("UPDATE t SET n = n * 10 WHERE id = (SELECT say(1) * say(1))"));
         assertTrue(small.isBlocked());
         assertEquals("[[6009, 10]]", commitAndReadState());

@@ -1,8 +1,8 @@
 package org.tarndb.storage.type;
 
-import java.time.ZoneId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
 
 /** REFCURSOR and VOID, whose values are strings without operators. */
 final class OpaqueTextType extends TextType {

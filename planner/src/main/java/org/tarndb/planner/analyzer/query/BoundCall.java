@@ -1,7 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.expr.Fold;
-import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,12 +14,14 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Fold;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.WindowFunction;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -75,7 +75,8 @@ record BoundCall(
     }
 
     BoundCall repeat() {
-        return new BoundCall(kind, function, arguments, distinct, order, filter, window, ignoreNulls, transition, repetition + 1);
+        return new BoundCall(
+                kind, function, arguments, distinct, order, filter, window, ignoreNulls, transition, repetition + 1);
     }
 
     /**
@@ -96,7 +97,8 @@ record BoundCall(
                     key.descending(),
                     key.nullsFirst()));
         }
-        return new BoundCall(kind, function, values, distinct, keys, condition, window, ignoreNulls, transition, repetition);
+        return new BoundCall(
+                kind, function, values, distinct, keys, condition, window, ignoreNulls, transition, repetition);
     }
 
     boolean usesOnlyOuterColumns() {
@@ -110,12 +112,15 @@ record BoundCall(
         return new AggregateCall(
                 function == null
                         ? AggregateFunction.GROUPING
-                        : transition != null ? AggregateFunction.USER_DEFINED : function.definition().implementation(AggregateFunction.class),
+                        : transition != null
+                                ? AggregateFunction.USER_DEFINED
+                                : function.definition().implementation(AggregateFunction.class),
                 arguments.stream().map(columns::applyAsInt).toList(),
                 distinct,
                 filter == null ? AggregateCall.NO_FILTER : columns.applyAsInt(filter),
                 OrderKey.toSortKeys(order, columns),
-                type(), transition);
+                type(),
+                transition);
     }
 
     /** Converts a window call like {@link #toAggregate}. */

@@ -1,9 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.planner.analyzer.AggregateBinder;
-import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.expr.Fold;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -12,6 +8,7 @@ import java.util.Objects;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.NamedArgument;
 import org.tarndb.parser.ast.query.SortItem;
+import org.tarndb.planner.analyzer.AggregateBinder;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.ExpressionBinder;
@@ -20,11 +17,14 @@ import org.tarndb.planner.analyzer.RoutineBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Fold;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 
 /** The binder for calls of functions that are not scalar. */
 final class CallBinder {
@@ -44,7 +44,8 @@ final class CallBinder {
         if (routine != null && !routine.routine().definition().isAggregate()) {
             checkClauses(node, routine.call().definition().kind());
             context.recordCall(routine.routine());
-            return new BoundCall(kind, routine.call(), routine.arguments(), false, List.of(), null, null, false, null, 0);
+            return new BoundCall(
+                    kind, routine.call(), routine.arguments(), false, List.of(), null, null, false, null, 0);
         }
         node.arguments().stream().filter(NamedArgument.class::isInstance).forEach(binder::bindOperand); // Rejects them.
         if (kind == CallKind.GROUPING) {
@@ -86,7 +87,8 @@ final class CallBinder {
                 : Objects.requireNonNull(scope.calls()).windows().bind(node.over());
         Fold.Transition transition = routine == null
                 ? null
-                : AggregateBinder.bind(routine.routine().definition(), Literal.ofNull(SqlType.UNKNOWN), context).transition();
+                : AggregateBinder.bind(routine.routine().definition(), Literal.ofNull(SqlType.UNKNOWN), context)
+                        .transition();
         return new BoundCall(
                 kind,
                 transition == null ? function : function.withResultType(transition.resultType()),
@@ -96,7 +98,7 @@ final class CallBinder {
                 filter,
                 window,
                 node.nullTreatment() == FunctionCall.NullTreatment.IGNORE,
- transition,
+                transition,
                 0);
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -57,6 +56,7 @@ import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.SqlType;
 
 /**

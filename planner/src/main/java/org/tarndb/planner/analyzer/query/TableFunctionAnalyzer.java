@@ -199,7 +199,8 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         return StatementErrors.errorAt(node, ErrorCode.SYNTAX_ERROR, "a column definition list " + problem);
     }
 
-    static RelNode scan(RelOptCluster cluster, List<FunctionScan.SetCall> calls, boolean ordinality, boolean inSelectList) {
+    static RelNode scan(
+            RelOptCluster cluster, List<FunctionScan.SetCall> calls, boolean ordinality, boolean inSelectList) {
         return OperatorRel.leaf(
                 cluster,
                 FunctionScan.of(calls, ordinality, inSelectList),

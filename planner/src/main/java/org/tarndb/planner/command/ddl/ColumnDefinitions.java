@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.type.TypeKind;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.HashSet;
@@ -40,6 +39,7 @@ import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** Converter from the column clauses of one table to validated definitions. It creates their sequences. */
 final class ColumnDefinitions {

@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.Volatility;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -48,6 +47,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Attributes;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;

@@ -1,9 +1,5 @@
 package org.tarndb.planner.command.plpgsql;
 
-import org.tarndb.parser.ast.query.SelectItem;
-import org.tarndb.parser.ast.query.Select;
-import org.tarndb.parser.ast.expression.RowConstructor;
-import org.tarndb.parser.ast.expression.Literal;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -17,8 +13,13 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.plpgsql.Declaration;
 import org.tarndb.parser.ast.plpgsql.PlStatement;
+import org.tarndb.parser.ast.plpgsql.Sql;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.TypeNames;
@@ -567,22 +568,20 @@ final class Compiler {
                         ErrorCode.DATATYPE_MISMATCH,
                         "cannot return non-composite value from function returning composite type");
             }
-            Converter.requireSameTypes(
-                    type.fields(),
-                    converter.type().fields(),
-                    RECORD_MISMATCH);
+            Converter.requireSameTypes(type.fields(), converter.type().fields(), RECORD_MISMATCH);
             return converter.convert(row, type, frame);
         };
     }
 
     /** Returns whether an expression constructs a row with a field of type unknown, which matches no declared type. */
-    private static boolean hasUntypedField(PlStatement.Sql value) {
+    private static boolean hasUntypedField(Sql value) {
         return value.statement() instanceof Select select
                 && select.items().size() == 1
                 && select.items().get(0) instanceof SelectItem.SelectExpression item
                 && item.expression() instanceof RowConstructor row
                 && row.values().stream()
-                        .anyMatch(field -> field instanceof Literal.StringLiteral || field instanceof Literal.NullLiteral);
+                        .anyMatch(field ->
+                                field instanceof Literal.StringLiteral || field instanceof Literal.NullLiteral);
     }
 
     /** Returns the same instance that NEW and OLD start with, which makes comparisons cheap. */

@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.plpgsql;
 
-import org.tarndb.storage.catalog.Volatility;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,8 +31,8 @@ import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;

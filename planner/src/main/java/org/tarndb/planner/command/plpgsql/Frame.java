@@ -1,7 +1,5 @@
 package org.tarndb.planner.command.plpgsql;
 
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.planner.api.ResultColumn;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.PooledContext;
 import org.tarndb.planner.exec.ResultBuffer;
@@ -20,6 +19,7 @@ import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;

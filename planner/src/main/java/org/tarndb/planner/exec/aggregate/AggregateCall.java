@@ -1,11 +1,11 @@
 package org.tarndb.planner.exec.aggregate;
 
-import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.expr.Fold;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.Fold;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.storage.type.SqlType;
 
@@ -24,7 +24,8 @@ public record AggregateCall(
         boolean distinct,
         int filter,
         List<SortKey> order,
-        SqlType type, Fold.@Nullable Transition transition) {
+        SqlType type,
+        Fold.@Nullable Transition transition) {
     public static final int NO_FILTER = -1;
 
     public AggregateCall {
@@ -45,7 +46,8 @@ public record AggregateCall(
     public int[] stateColumns() {
         IntStream argumentColumns = arguments.stream().mapToInt(Integer::intValue);
         boolean ordered = switch (function) {
-            case USER_DEFINED, STRING_AGG,
+            case USER_DEFINED,
+                    STRING_AGG,
                     ARRAY_AGG,
                     JSON_AGG,
                     JSON_AGG_STRICT,
@@ -71,7 +73,9 @@ public record AggregateCall(
         String list = function == AggregateFunction.COUNT_STAR
                 ? "*"
                 : arguments.stream().map(column -> "$" + column).collect(Collectors.joining(", "));
-        return (function == AggregateFunction.COUNT_STAR ? "COUNT" : transition != null ? transition.name() : function.name())
+        return (function == AggregateFunction.COUNT_STAR
+                        ? "COUNT"
+                        : transition != null ? transition.name() : function.name())
                 + "("
                 + (distinct ? "DISTINCT " : "")
                 + list

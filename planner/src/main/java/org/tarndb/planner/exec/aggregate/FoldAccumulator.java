@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.txn.memory.Reservation;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Fold;
@@ -14,6 +13,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.memory.Reservation;
 
 /** The accumulator for a user-defined aggregate. Its argument is the row of all arguments, and its result {@link Fold#last}. */
 final class FoldAccumulator extends Accumulator {
@@ -39,7 +39,10 @@ final class FoldAccumulator extends Accumulator {
     /** Creates an accumulator that keeps only the states, unless the call needs its input sorted. */
     static Accumulator of(AggregateCall call, List<SqlType> inputTypes, Reservation memory, ExecutionContext context) {
         FoldAccumulator fold = new FoldAccumulator(
-                Objects.requireNonNull(call.transition()), inputTypes.get(call.arguments().get(0)), memory, context);
+                Objects.requireNonNull(call.transition()),
+                inputTypes.get(call.arguments().get(0)),
+                memory,
+                context);
         if (call.order().isEmpty() && !call.distinct()) {
             return fold;
         }
@@ -77,7 +80,8 @@ final class FoldAccumulator extends Accumulator {
         for (int i = 0; i < fields.size(); i++) {
             columns[1 + i] = ColumnVector.constant(fields.get(i).type().representation(), arguments.get(i), 1);
         }
-        return Collections.singletonList(step.evaluate(Batch.of(columns, 1), context).get(0));
+        return Collections.singletonList(
+                step.evaluate(Batch.of(columns, 1), context).get(0));
     }
 
     @Override

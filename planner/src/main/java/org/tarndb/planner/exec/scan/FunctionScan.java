@@ -1,11 +1,10 @@
 package org.tarndb.planner.exec.scan;
 
-import org.tarndb.planner.function.RoutineLanguage.PendingRows;
-import java.util.function.Consumer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +22,7 @@ import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.Routine;
+import org.tarndb.planner.function.RoutineLanguage.PendingRows;
 import org.tarndb.planner.function.ScalarFunction;
 import org.tarndb.planner.function.SetReturningFunction;
 import org.tarndb.planner.vector.Batch;
@@ -36,7 +36,8 @@ import org.tarndb.storage.type.SqlType;
  * @param ordinality whether to append a column that numbers the rows from 1
  * @param inSelectList whether the calls are in a select list, where even a volatile SQL function yields row by row
  */
-public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>> arguments, boolean ordinality, boolean inSelectList)
+public record FunctionScan(
+        List<ResolvedCall> functions, List<List<CompiledExpr>> arguments, boolean ordinality, boolean inSelectList)
         implements Plan {
     private static final int DEFAULT_ROWS = 100;
 
@@ -53,7 +54,8 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
                         .map(call -> ExprCompiler.compileAll(
                                 Call.of(call.function(), call.arguments()).arguments()))
                         .toList(),
-                ordinality, inSelectList);
+                ordinality,
+                inSelectList);
     }
 
     @Override
@@ -192,7 +194,8 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
         FunctionScanOperator(FunctionScan plan, List<Iterator<@Nullable Object[]>> results, ExecutionContext context) {
             this.plan = plan;
             this.results = results;
-            this.rowByRow = results.stream().anyMatch(rows -> rows instanceof StoredRows stored && stored.pending != null);
+            this.rowByRow =
+                    results.stream().anyMatch(rows -> rows instanceof StoredRows stored && stored.pending != null);
             this.context = context;
         }
 

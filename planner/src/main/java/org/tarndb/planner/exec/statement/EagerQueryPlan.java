@@ -4,7 +4,6 @@ import java.util.List;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;

@@ -20,14 +20,11 @@ import org.tarndb.txn.lock.LockOwner;
 final class ConnectionFunctions implements FunctionLibrary {
     @Override
     public void declare(Declarations d) {
-        d.scalar(
-                        "pg_notify(channel text, payload text) -> void",
-                        "Sends a notification like `NOTIFY`.",
-                        a -> {
-                            SystemFunctions.services(a)
-                                    .sendNotification(a.isNull(0) ? "" : a.text(0), a.isNull(1) ? "" : a.text(1));
-                            return "";
-                        })
+        d.scalar("pg_notify(channel text, payload text) -> void", "Sends a notification like `NOTIFY`.", a -> {
+                    SystemFunctions.services(a)
+                            .sendNotification(a.isNull(0) ? "" : a.text(0), a.isNull(1) ? "" : a.text(1));
+                    return "";
+                })
                 .acceptsNulls()
                 .volatileResult();
         d.setReturning(

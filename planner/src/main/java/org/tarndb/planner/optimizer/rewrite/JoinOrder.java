@@ -1,6 +1,5 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import org.tarndb.planner.expr.Exprs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.storage.error.Cancellation;
 

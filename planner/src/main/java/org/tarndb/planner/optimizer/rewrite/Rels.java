@@ -48,19 +48,13 @@ import org.tarndb.planner.algebra.TypeMapping;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.sort.SortKey;
-import org.tarndb.planner.expr.AnyElement;
-import org.tarndb.planner.expr.Call;
-import org.tarndb.planner.expr.CastExpr;
-import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.AggregateFunction;
-import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /**
  * Factories and accessors for Calcite relational nodes, in terms of Tarn's expressions. Filters and projections are
