@@ -12,12 +12,14 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.cli.support.Commands;
+import org.tarndb.storage.testkit.TypeSamples;
 
 /** Tests that dumps and backups reproduce their database. */
 class DumpAndBackupTest {
@@ -89,6 +92,19 @@ class DumpAndBackupTest {
                 csv(
                         "INSERT INTO parent (code) VALUES ('new'); SELECT id, ticket, doubled FROM parent WHERE code = 'new'",
                         path("b")));
+    }
+
+    @Test
+    void dumpKeepsSamplesOfEachType() {
+        List<String> statements = new ArrayList<>(TypeSamples.createTable());
+        String literals = TypeSamples.all().stream()
+                .map(samples -> samples.literal(1) + "::" + samples.type() + " AS \"" + samples.type() + '"')
+                .collect(Collectors.joining(", "));
+        statements.add("CREATE VIEW literals AS SELECT " + literals);
+        String query = "; TABLE samples ORDER BY id; TABLE literals";
+        assertEquals(
+                csv(String.join(";", statements) + query, path("a")),
+                csv(dump(new StringWriter(), path("a")) + query, path("b")));
     }
 
     @Test

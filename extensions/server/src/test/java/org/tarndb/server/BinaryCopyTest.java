@@ -14,7 +14,7 @@ import org.postgresql.copy.CopyManager;
 
 /** COPY in the binary format that the PostgreSQL manual specifies. */
 class BinaryCopyTest {
-    private static final String HEADER = "5047434f50590aff0d0a000000000000000000";
+    static final String HEADER = "5047434f50590aff0d0a000000000000000000";
     private static final String SEVEN = "00020000000400000007";
     private static final String ROWS = SEVEN + "000000026162" + SEVEN + "ffffffff";
 

@@ -5,14 +5,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
+import org.tarndb.storage.testkit.TypeSamples;
 
 /** Tests the types that Iceberg lacks, across incremental publications and type changes. */
 class PublishedTypesSqlTest {
     @TempDir
     Path directory;
+
+    @Test
+    void snapshotKeepsSamplesOfEachType() throws SQLException {
+        try (SqlClient sql = new SqlClient()) {
+            sql.run(TypeSamples.createTable().toArray(String[]::new));
+            sql.run("SET TIME ZONE 'Asia/Kolkata'", "PUBLISH TABLE samples TO '" + directory + "'");
+            String query = TypeSamples.all().stream()
+                    .map(samples -> ", pg_typeof(\"" + samples.type() + "\")")
+                    .collect(Collectors.joining("", "SELECT *", " FROM %s ORDER BY id"));
+            assertEquals(
+                    sql.query(query.formatted("samples")), sql.query(query.formatted("snapshot('" + directory + "')")));
+        }
+    }
 
     @Test
     void snapshotMatchesTableAfterEachChange() throws SQLException {
