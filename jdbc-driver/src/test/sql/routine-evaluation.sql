@@ -124,10 +124,20 @@ INSERT INTO pairs VALUES (ROW('1'::text, 'a'));
 --> ERROR 42846
 INSERT INTO pairs SELECT r FROM (SELECT ROW(1, 'a') AS r) q;
 --> ERROR 42846
+INSERT INTO pairs SELECT ROW(id, 'a') FROM t LIMIT 1;
+--> ERROR 42846
+INSERT INTO pairs SELECT '(6,a)' FROM t LIMIT 1;
+--> COUNT 1
+INSERT INTO pairs SELECT NULL;
+--> COUNT 1
+INSERT INTO pairs SELECT ROW(id, 'a')::pair FROM t LIMIT 1;
+--> COUNT 1
+INSERT INTO pairs VALUES (ROW(5, 'a'));
+--> COUNT 1
 UPDATE pairs SET p = ROW((p).b, 'a');
 --> ERROR 42846
 UPDATE pairs SET p = ROW('3', (p).b);
---> COUNT 2
+--> COUNT 6
 SELECT ROW('1'::text, 2)::pair, q::pair FROM (SELECT '4', 5) q;
 --> (1,2)|(4,5)
 SELECT take_pair(q) FROM (SELECT 1, 'a') q;
@@ -154,6 +164,9 @@ SELECT pg_typeof(nothing()), pg_typeof(pg_sleep(0)), nothing() IS NULL, nothing_
 --> void|void|false|true|''
 SELECT nothing(), nothing_sql();
 --> ''|NULL
+CREATE FUNCTION no_wait() RETURNS void RETURN pg_sleep(0);
+SELECT no_wait() IS NULL;
+--> false
 SELECT * FROM nothing();
 --> ''
 SELECT length(nothing());

@@ -16,8 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.QueryExpression;
+import org.tarndb.parser.ast.query.Select;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
@@ -308,8 +311,14 @@ public final class Coercer {
     /** Gives the outputs of a query their final types. See {@link QueryPlanner#plan(Query, List)}. */
     public List<OutputColumn> resolve(List<OutputColumn> columns, List<@Nullable ColumnDef> targets, Node node) {
         List<OutputColumn> resolved = new ArrayList<>();
+        boolean isSelect = (node instanceof QueryExpression query ? query.body() : node) instanceof Select;
         for (OutputColumn column : columns) {
             ColumnDef target = resolved.size() < targets.size() ? targets.get(resolved.size()) : null;
+            if (isSelect && target != null) { // Unlike VALUES, a SELECT hides its row constructors.
+                Expr output = new ColumnRef(0, column.expr().type(), true);
+                StatementErrors.locate(
+                        node, () -> requireConstructor(output, target.type(), Coercions.Context.ASSIGNMENT));
+            }
             resolved.add(
                     column.withExpr(target == null ? resolve(column.expr()) : assign(column.expr(), target, node)));
         }

@@ -133,8 +133,10 @@ public final class ExpressionBinder {
                     && all.field() == null) {
                 columns.addAll(fields(all));
             } else if (item instanceof SelectItem.SelectExpression selected) {
-                OutputColumn column = bindItem(
-                        selected.expression(), columns.size() < targets.size() ? targets.get(columns.size()) : null);
+                ColumnDef target = columns.size() < targets.size() ? targets.get(columns.size()) : null;
+                // A selected row keeps the type record, which Coercer.resolve rejects for a composite column.
+                boolean isRow = target != null && target.type().compositeDef() != null;
+                OutputColumn column = bindItem(selected.expression(), isRow ? null : target);
                 columns.add(
                         selected.alias() == null
                                 ? column

@@ -383,7 +383,6 @@ public final class RoutineBinder {
                 || definition.attributes().securityDefiner() // Even its names are resolved as its owner.
                 || !Set.of("search_path")
                         .containsAll(definition.attributes().settings().keySet())
-                || definition.returnsVoid()
                 || routine.result().domain() != null
                 || routine.result().type().kind() == TypeKind.ROW
                 || !Exprs.types(arguments)
@@ -406,8 +405,10 @@ public final class RoutineBinder {
             }
             inner.setVariables(Variables.ofArguments(routine));
             ExpressionBinder binder = new ExpressionBinder(inner, new RowScope(), "function bodies");
-            return toColumns(
-                    inner.coercer().require(binder.bind(node), routine.result().type(), "RETURN", node));
+            Expr value = binder.bind(node);
+            return routine.definition().returnsVoid() && !value.type().equals(SqlType.VOID)
+                    ? null
+                    : toColumns(inner.coercer().require(value, routine.result().type(), "RETURN", node));
         } catch (TarnException | ParseException e) {
             inner.cancellation().throwIfCancelled();
             return null; // The body has a subquery or an aggregate, or the call will report its error.
