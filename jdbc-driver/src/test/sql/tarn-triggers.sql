@@ -48,3 +48,36 @@ CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RETURN NULL;
 CREATE TRIGGER skip BEFORE DELETE ON c FOR EACH ROW EXECUTE FUNCTION skip();
 DELETE FROM p;
 --> ERROR 23503
+
+-- A key cannot be altered while it is violated.
+DROP TABLE c;
+CREATE TABLE c (id int CONSTRAINT late REFERENCES p INITIALLY DEFERRED);
+INSERT INTO c VALUES (1);
+--> COUNT 1
+BEGIN;
+DELETE FROM p;
+--> COUNT 1
+ALTER TABLE c ALTER CONSTRAINT late NOT DEFERRABLE;
+--> ERROR 0A000
+ROLLBACK;
+
+-- Jobs and recovery fire no triggers, and keep the results of a function that is not really immutable.
+CREATE FUNCTION lies(n int) RETURNS float8 IMMUTABLE RETURN n + random();
+CREATE FUNCTION draws() RETURNS float8 RETURN random();
+CREATE TABLE watched (id int, n int, drawn float8 GENERATED ALWAYS AS (lies(n)) STORED);
+CREATE TABLE fired (drawn float8);
+CREATE FUNCTION record() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO fired VALUES (new.drawn); RETURN new; END $$;
+CREATE TRIGGER each_row AFTER INSERT OR UPDATE OR DELETE ON watched FOR EACH ROW EXECUTE FUNCTION record();
+INSERT INTO watched SELECT i, i FROM generate_series(1, 500) i;
+--> COUNT 500
+CREATE TRIGGER each_statement BEFORE INSERT OR UPDATE OR DELETE OR TRUNCATE ON watched EXECUTE FUNCTION record();
+ALTER TABLE watched ADD PRIMARY KEY (id) ONLINE;
+ALTER TABLE watched ALTER id TYPE text, ADD filled float8 DEFAULT random() ONLINE;
+CREATE INDEX ON watched (drawn) ONLINE;
+ALTER TABLE watched ADD other float8 GENERATED ALWAYS AS (lies(n)) STORED ONLINE;
+--> ERROR 0A000
+ALTER TABLE watched ADD other float8 DEFAULT draws() ONLINE;
+--> ERROR 0A000
+-- @reopen
+SELECT count(*), count(filled) FROM fired LEFT JOIN watched USING (drawn);
+--> 500|500

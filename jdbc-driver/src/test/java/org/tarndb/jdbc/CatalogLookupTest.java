@@ -104,6 +104,9 @@ class CatalogLookupTest {
     @ValueSource(
             strings = {
                 "SELECT indexdef FROM pg_indexes WHERE tablename = 'child'",
+                "SELECT typname, enumlabel FROM pg_type t JOIN pg_enum ON enumtypid = t.oid",
+                "SELECT typname, enumlabel FROM pg_type t JOIN pg_enum ON enumtypid = t.oid"
+                        + " JOIN pg_namespace n ON n.oid = typnamespace WHERE nspname = 'public'",
                 "SELECT oid FROM pg_class WHERE relname ~ '^(child)$' COLLATE pg_catalog.default",
                 "SELECT indexrelid FROM pg_index WHERE indrelid::regclass = 'child'::regclass",
                 "SELECT conname FROM pg_constraint WHERE conrelid::regclass IN ('child', 'parent')",
@@ -129,7 +132,7 @@ class CatalogLookupTest {
                 .mapToInt(match -> Integer.parseInt(match.group(1)))
                 .sum();
         assertTrue(rowsRead > 0 && rowsRead <= 30, plan);
-        assertFalse(plan.matches("(?s).*VirtualScan \\w+\\.(?!pg_namespace)\\w+  .*"), plan);
+        assertFalse(plan.matches("(?s).*VirtualScan \\w+\\.(?!pg_namespace|pg_enum)\\w+  .*"), plan);
     }
 
     @Test

@@ -689,8 +689,20 @@ public final class RowWriter {
         if (transaction.constraintModes().hasPending(table.id())) {
             throw DeferredTriggers.pendingError(table);
         }
-        checkForeignKeys(
-                other -> other.id() == key.id() && transaction.constraintModes().isDeferred(key));
+        try {
+            checkForeignKeys(other ->
+                    other.id() == key.id() && transaction.constraintModes().isDeferred(key));
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FOREIGN_KEY_VIOLATION) {
+                throw e;
+            }
+            // PostgreSQL would let the transaction repair the violation before it commits.
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot alter constraint \"" + key.name() + "\" while it is violated",
+                            e)
+                    .withDetail(e.primaryMessage());
+        }
     }
 
     /** Evaluates a job's volatile defaults for the rows that were written before the job was registered. */

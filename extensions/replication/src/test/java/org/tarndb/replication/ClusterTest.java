@@ -145,6 +145,18 @@ class ClusterTest {
                 END $$""");
         assertEquals("(1,none) (2,1)", cluster.run(follower, "SELECT string_agg(v::text, ' ') FROM labeled() v"));
         assertFails("25006", cluster.address(leader), () -> cluster.run(follower, "DO 'BEGIN DELETE FROM pairs; END'"));
+        cluster.run(leader, """
+                CREATE FUNCTION lies(n int) RETURNS float8 IMMUTABLE RETURN n + random();
+                CREATE FUNCTION twice(n int) RETURNS int IMMUTABLE RETURN 2 * n;
+                CREATE TABLE g (n int, drawn float8 GENERATED ALWAYS AS (lies(n)) STORED UNIQUE CHECK (lies(n) > 0));
+                INSERT INTO g VALUES (1)""");
+        cluster.run(leader, "CREATE INDEX ON g (twice(n)) ONLINE");
+        assertFails("0A000", "", () -> cluster.run(leader, "CREATE INDEX ON g (lies(n))"));
+        assertFails(
+                "0A000", "", () -> cluster.run(leader, "CREATE OR REPLACE FUNCTION twice(n int) RETURNS int RETURN n"));
+        cluster.run(leader, "INSERT INTO g VALUES (2)");
+        String drawn = "SELECT sum(drawn) FROM g WHERE twice(n) IN (2, 4)";
+        assertEquals(cluster.run(leader, "SELECT sum(drawn) FROM g"), cluster.run(follower, drawn));
         assertFails("25006", "follower", () -> cluster.run(follower, "LISTEN c"));
         cluster.run(leader, "CREATE MATERIALIZED VIEW drawn AS SELECT random() WITH NO DATA; NOTIFY c");
         cluster.run(leader, "REFRESH MATERIALIZED VIEW drawn");

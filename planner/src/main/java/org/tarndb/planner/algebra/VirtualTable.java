@@ -18,12 +18,10 @@ import org.tarndb.storage.type.SqlType;
  * <p>The estimates are constants that suit a large schema. A cached plan therefore stays good as the schema grows.
  */
 public final class VirtualTable extends AbstractTable {
-    private static final double KEY_VALUES = 1000;
+    private static final double MANY_ROWS = 1000;
+    private static final double FEW_ROWS = 10;
     /** The other columns are mostly flags, kinds and schemas, which exclude few rows. */
     private static final double OTHER_VALUES = 2;
-
-    private static final double ROWS_WITH_KEYS = KEY_VALUES;
-    private static final double ROWS_WITHOUT_KEYS = 10;
 
     /** A view column. All view columns are nullable. */
     public record Column(String name, SqlType type) {}
@@ -31,34 +29,39 @@ public final class VirtualTable extends AbstractTable {
     private final String name;
     private final List<Column> columns;
     private final List<Integer> keys;
+    private final boolean large;
     private final VirtualScan.Source source;
     private final @Nullable AsOfVersion asOf;
 
-    public VirtualTable(String name, List<Column> columns, List<Integer> keys, VirtualScan.Source source) {
-        this(name, columns, keys, source, null);
+    /** Creates a view. It is {@code large} if it grows with the number of tables. */
+    public VirtualTable(
+            String name, List<Column> columns, List<Integer> keys, boolean large, VirtualScan.Source source) {
+        this(name, columns, keys, large, source, null);
     }
 
     private VirtualTable(
             String name,
             List<Column> columns,
             List<Integer> keys,
+            boolean large,
             VirtualScan.Source source,
             @Nullable AsOfVersion asOf) {
         this.name = name;
         this.columns = List.copyOf(columns);
         this.keys = List.copyOf(keys);
+        this.large = large;
         this.source = source;
         this.asOf = asOf;
     }
 
     /** Returns a copy of this view that describes the catalog of a historical version. */
     public VirtualTable asOf(AsOfVersion version) {
-        return new VirtualTable(name, columns, keys, source, version);
+        return new VirtualTable(name, columns, keys, large, source, version);
     }
 
     /** Returns a copy of this view that only administrators can read. */
     public VirtualTable forAdministrators() {
-        return new VirtualTable(name, columns, keys, (context, fields, keyField, keyValue) -> {
+        return new VirtualTable(name, columns, keys, large, (context, fields, keyField, keyValue) -> {
             context.session().services().authorizer().requireAdministrator("read view " + name);
             return source.rows(context, fields, keyField, keyValue);
         });
@@ -87,11 +90,11 @@ public final class VirtualTable extends AbstractTable {
     }
 
     public double estimatedRows() {
-        return keys.isEmpty() ? ROWS_WITHOUT_KEYS : ROWS_WITH_KEYS;
+        return large ? MANY_ROWS : FEW_ROWS;
     }
 
     public double distinctValues(int field) {
-        return keys.isEmpty() ? ROWS_WITHOUT_KEYS : keys.contains(field) ? KEY_VALUES : OTHER_VALUES;
+        return keys.isEmpty() || keys.contains(field) ? estimatedRows() : OTHER_VALUES;
     }
 
     /** Returns a scan of the given fields, in all rows or in those that a search finds. */

@@ -120,7 +120,8 @@ final class PgTypeViews {
                 .column("enumtypid oid", Label::typeOid)
                 .column("enumsortorder float4", label -> (double) label.position)
                 .column("enumlabel name", Label::text)
-                .key(Key.OID, "enumtypid");
+                .key(Key.OID, "enumtypid")
+                .small();
     }
 
     private static Stream<Label> labels(TypeDef type) {

@@ -143,6 +143,7 @@ final class ViewBuilder<T> {
     private final List<Column> columns = new ArrayList<>();
     private final List<ScanProperty<T>> properties = new ArrayList<>();
     private final Map<Integer, Key> keys = new LinkedHashMap<>();
+    private boolean small;
 
     private ViewBuilder(String name, Function<Scan, Stream<T>> source) {
         this.name = name;
@@ -175,6 +176,12 @@ final class ViewBuilder<T> {
         for (String column : names) {
             keys.put(Objects.checkIndex(all.indexOf(column), all.size()), key);
         }
+        return this;
+    }
+
+    /** Declares that a view with keys has few rows even in a large schema, so that joins start from it. */
+    ViewBuilder<T> small() {
+        small = true;
         return this;
     }
 
@@ -238,7 +245,7 @@ final class ViewBuilder<T> {
     }
 
     VirtualTable build() {
-        return new VirtualTable(name, columns, List.copyOf(keys.keySet()), this::rows);
+        return new VirtualTable(name, columns, List.copyOf(keys.keySet()), !keys.isEmpty() && !small, this::rows);
     }
 
     private @Nullable List<@Nullable Object[]> rows(

@@ -117,12 +117,17 @@ class SequenceCrashTest {
                 "CREATE TABLE audit (r t)",
                 "CREATE MATERIALIZED VIEW m AS SELECT (p).n, p FROM t",
                 "CREATE UNIQUE INDEX ON m (n)",
+                "CREATE FUNCTION twice(n int) RETURNS int IMMUTABLE RETURN 2 * n",
+                "CREATE INDEX ON m (twice(n))",
+                "CREATE FUNCTION lies() RETURNS float8 IMMUTABLE RETURN random()",
+                "CREATE TABLE drawn (n int CHECK (lies() >= 0), x float8 GENERATED ALWAYS AS (n + lies()) STORED UNIQUE)",
                 "CREATE FUNCTION version() RETURNS int RETURN 0",
                 "CREATE FUNCTION log() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit SELECT new; RETURN new; END'",
                 "CREATE CONSTRAINT TRIGGER log AFTER INSERT ON t INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION log()",
                 """
                 CREATE PROCEDURE step(i int) LANGUAGE plpgsql AS $$ BEGIN
                     INSERT INTO t (p.n) VALUES (i);
+                    INSERT INTO drawn VALUES (i);
                     SET CONSTRAINTS ALL IMMEDIATE;
                     EXECUTE format('ALTER TYPE pair ADD ATTRIBUTE a%s text', i);
                     EXECUTE format('CREATE OR REPLACE FUNCTION public.version() RETURNS int RETURN %s', i);
@@ -154,6 +159,8 @@ class SequenceCrashTest {
                                 SELECT count(*), count(DISTINCT m.n), (SELECT count(*) FROM jsonb_each(to_jsonb(
                                     (SELECT p FROM m WHERE n = 1))))
                                 FROM audit LEFT JOIN t ON (r).p = t.p LEFT JOIN m ON m.p = t.p"""), name);
+                assertEquals(steps, number(client, "SELECT n FROM m WHERE twice(n) = " + 2 * steps), name);
+                assertEquals(steps, number(client, "SELECT count(*) FROM drawn WHERE x > 0"), name);
             });
         }
     }
