@@ -219,3 +219,16 @@ SELECT count(*), count(DISTINCT oid) FROM pg_trigger WHERE tgrelid = 'parent'::r
 --> 6|6
 SELECT relhastriggers FROM pg_class WHERE relname = 'slot';
 --> true
+
+-- A deferred trigger that drops itself still fires for its other pending events.
+CREATE TABLE one_shot (id int);
+CREATE TABLE shots (id int);
+CREATE FUNCTION shoot() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO shots VALUES (new.id); DROP TRIGGER IF EXISTS shoot ON one_shot; RETURN new; END $$;
+CREATE CONSTRAINT TRIGGER shoot AFTER INSERT ON one_shot INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION shoot();
+INSERT INTO one_shot VALUES (1), (2);
+--> COUNT 2
+INSERT INTO one_shot VALUES (3);
+--> COUNT 1
+SELECT id FROM shots ORDER BY id;
+--> 1
+--> 2

@@ -1,7 +1,9 @@
 package org.tarndb.txn.trigger;
 
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -110,20 +112,28 @@ public record DeferredTriggers(RunningStatement statement) {
     public void fire(Predicate<Deferral.Constraint> selected, KeyCheck check) {
         for (boolean fired = true; fired; ) {
             fired = false;
+            // As in PostgreSQL, each round keeps the triggers that a table had at its first event.
+            Map<Long, TableDef> tables = new HashMap<>();
             for (Cursor<byte[]> events = events(statement.changes()); events.next(); ) {
                 statement.throwIfCancelled();
                 // An earlier trigger may have fired the event through SET CONSTRAINTS.
                 fired |= statement.changes().deferredKeys().get(events.key()) != null
-                        && fire(events.key(), new ByteReader(events.value(), "trigger event"), selected, check);
+                        && fire(events.key(), new ByteReader(events.value(), "trigger event"), tables, selected, check);
             }
         }
     }
 
-    private boolean fire(byte[] key, ByteReader value, Predicate<Deferral.Constraint> selected, KeyCheck check) {
+    private boolean fire(
+            byte[] key,
+            ByteReader value,
+            Map<Long, TableDef> tables,
+            Predicate<Deferral.Constraint> selected,
+            KeyCheck check) {
         boolean isTrigger = value.getBoolean();
         TableDef table = statement.catalog().table(value.getVarint());
         long id = value.getVarint();
-        Deferral.Constraint constraint = table == null ? null : table.deferralOf(id);
+        Deferral.Constraint constraint =
+                table == null ? null : (isTrigger ? tables.getOrDefault(table.id(), table) : table).deferralOf(id);
         if (constraint != null && !selected.test(constraint)) {
             return false;
         }
@@ -134,6 +144,7 @@ public record DeferredTriggers(RunningStatement statement) {
             return true;
         }
         statement.setDeferredKeys(table, remaining);
+        tables.putIfAbsent(table.id(), table);
         if (constraint instanceof TriggerDef trigger) {
             call(table, trigger, value);
         } else if (!isTrigger && constraint != null && value.getVarint() == formatOf(table, constraint)) {

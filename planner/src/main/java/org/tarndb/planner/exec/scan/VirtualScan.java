@@ -22,7 +22,7 @@ import org.tarndb.storage.type.SqlType;
  * A scan of rows that are computed on demand, such as those of a system view.
  *
  * @param fields the columns of the source to output
- * @param search the values of a column to which the scan is limited, or null
+ * @param search the values of a column to which the scan is limited, or null for all rows
  */
 public record VirtualScan(
         String name,
