@@ -190,7 +190,7 @@ class DemoTest {
 
     private static void assertCompleteReport(JsonNode builds, int writers) {
         assertEquals(
-                List.of("orders_reference", "orders_customer", "orders_open", "orders_lower"),
+                List.of("orders_reference", "orders_customer", "orders_open", "orders_lower", "orders_text"),
                 builds.findValuesAsText("index"));
         assertTrue(builds.get(0).get("unique").asBoolean());
         for (JsonNode build : builds) {

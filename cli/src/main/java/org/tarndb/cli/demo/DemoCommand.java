@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "demo",
         description = {
-            "Build four indexes online, or migrate two tables, while other threads write.",
+            "Build five indexes online, or migrate two tables, while other threads write.",
             "Reports write latency and verifies that no write was lost.%n"
         },
         footer = "%nSee also: tarn demo cluster --help, tarn demo snapshots --help")

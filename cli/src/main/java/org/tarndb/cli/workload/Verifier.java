@@ -153,6 +153,10 @@ public final class Verifier {
                     continue;
                 }
                 objects++;
+                // The ledger does not record the comments, which determine the number of words.
+                if (object.contains(OrderIndex.TEXT.indexName())) {
+                    continue;
+                }
                 long expected = object.contains(OrderIndex.PARTIAL.indexName())
                         ? rows.values().stream()
                                 .filter(OrderIndex.PARTIAL::includes)

@@ -7,16 +7,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.TemporaryDirectory;
 import org.tarndb.cli.workload.Target;
@@ -26,8 +16,7 @@ import picocli.CommandLine.Option;
 /** The {@code tarn bench backup} command. The database runs in this JVM, so {@code TARN_JAVA_OPTS} sets its heap. */
 @Command(name = "backup", description = "Measure a full backup, one after appending 1%%, and a restore.")
 public final class BackupBenchmarkCommand extends BaseCommand {
-    private static final int WRITERS = 2;
-    private static final int BASELINE_SECONDS = 3;
+    private static final int BASELINE_MILLIS = 3000;
 
     @Option(names = "--rows", paramLabel = "N", description = "Rows of about 100 bytes (default: 10000000).")
     int rows = 10_000_000;
@@ -35,12 +24,9 @@ public final class BackupBenchmarkCommand extends BaseCommand {
     @Option(names = "--rate", paramLabel = "N", description = "Synced updates per second in total (default: 500).")
     int rate = 500;
 
-    private final LongAdder writes = new LongAdder();
-    private volatile boolean stopWriters;
-
     @Override
     public Integer call() throws Exception {
-        require(rows >= 1_000 && rate >= WRITERS, "--rows must be at least 1000, and --rate at least " + WRITERS);
+        require(rows >= 1_000 && rate >= FixedRateWriters.COUNT, "--rows must be at least 1000, and --rate at least " + FixedRateWriters.COUNT);
         try (TemporaryDirectory directory = TemporaryDirectory.create();
                 TemporaryDirectory copies = TemporaryDirectory.create()) {
             Target target = ScaleTrial.target(directory.path());
@@ -54,10 +40,7 @@ public final class BackupBenchmarkCommand extends BaseCommand {
                                 rows, Runtime.getRuntime().maxMemory() >> 20);
                 Items.load(target, rows);
                 statement.execute("SET DATABASE archive " + location);
-                withWriters(target, "No backup", () -> {
-                    TimeUnit.SECONDS.sleep(BASELINE_SECONDS);
-                    return "";
-                });
+                withWriters(target, "No backup", () -> Thread.sleep(BASELINE_MILLIS));
                 withWriters(target, "Full backup", () -> backUp(statement, location));
                 append(target);
                 withWriters(target, "Backup after appending 1%", () -> backUp(statement, location));
@@ -101,56 +84,23 @@ public final class BackupBenchmarkCommand extends BaseCommand {
         }
     }
 
-    private static String backUp(Statement statement, String location) throws SQLException {
+    private void backUp(Statement statement, String location) throws SQLException {
         try (ResultSet row = statement.executeQuery("BACKUP TO " + location)) {
             row.next();
             double copied = row.getLong("copied_bytes");
             double total = row.getLong("bytes");
-            return String.format(
-                    Locale.ROOT, "copied %.1f of %.1f MB (%.1f%%); ", copied / 1e6, total / 1e6, 100 * copied / total);
+            console().println("Copied %.1f of %.1f MB (%.1f%%)", copied / 1e6, total / 1e6, 100 * copied / total);
         }
     }
 
-    /** Runs an operation beside the writers, and prints its result and their throughput during it. */
-    private void withWriters(Target target, String name, Callable<String> operation) throws Exception {
-        ExecutorService executor = Executors.newCachedThreadPool();
-        try {
-            stopWriters = false;
-            List<Future<?>> writers = new ArrayList<>();
-            for (int i = 0; i < WRITERS; i++) {
-                writers.add(executor.submit(() -> write(target)));
-            }
-            TimeUnit.SECONDS.sleep(BASELINE_SECONDS);
-            long startNanos = System.nanoTime();
-            writes.reset();
-            String result = operation.call();
-            double seconds = secondsSince(startNanos);
-            console()
-                    .println(
-                            "%s: %.1f s; %swriters reached %.1f%% of %d updates/s",
-                            name, seconds, result, 100 * writes.sum() / seconds / rate, rate);
-            stopWriters = true;
-            for (Future<?> writer : writers) {
-                writer.get();
-            }
-        } finally {
-            executor.shutdownNow();
-        }
-    }
-
-    /** Updates random rows on a fixed schedule, and returns true. */
-    private boolean write(Target target) throws SQLException, InterruptedException {
-        SplittableRandom random = new SplittableRandom();
-        try (Connection connection = target.connect();
-                PreparedStatement update = connection.prepareStatement(Items.UPDATE)) {
-            for (long due = System.nanoTime(); !stopWriters; due += TimeUnit.SECONDS.toNanos(WRITERS) / rate) {
-                TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
-                update.setLong(1, random.nextLong(1_000_000_000));
-                update.setLong(2, random.nextLong(rows));
-                update.executeUpdate();
-                writes.increment();
-            }
-        }
-        return true;
+    /** Runs an operation beside the writers, and prints their throughput during it. */
+    private void withWriters(Target target, String name, FixedRateWriters.Task operation) throws Exception {
+        FixedRateWriters writers = new FixedRateWriters(target, rate, Items.UPDATE, (update, random) -> {
+            update.setLong(1, random.nextLong(1_000_000_000));
+            update.setLong(2, random.nextLong(rows));
+            update.executeUpdate();
+        });
+        FixedRateWriters.Result result = writers.measure(BASELINE_MILLIS, operation);
+        console().println("%s: %.1f s; writers reached %.1f%% of %d updates/s", name, result.seconds(), result.percent(), rate);
     }
 }

@@ -22,15 +22,15 @@ public final class CompareCommand extends BaseCommand {
             names = "--suite",
             split = ",",
             paramLabel = "NAME",
-            description = "Any of ${COMPLETION-CANDIDATES} (default: all but ROUTINES).")
-    List<Suite> suites = List.copyOf(EnumSet.complementOf(EnumSet.of(Suite.ROUTINES)));
+            description = "Any of ${COMPLETION-CANDIDATES} (default: all but ROUTINES and SEARCH).")
+    List<Suite> suites = List.copyOf(EnumSet.complementOf(EnumSet.of(Suite.ROUTINES, Suite.SEARCH)));
 
     @Option(
             names = "--engine",
             split = ",",
             paramLabel = "NAME",
             description =
-                    "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all), and POSTGRESQL for TPCC and ROUTINES.")
+                    "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all), and POSTGRESQL for some suites.")
     List<Engine> engines = List.of(Engine.TARN, Engine.H2, Engine.HSQLDB, Engine.SQLITE, Engine.DUCKDB);
 
     @Option(

@@ -28,17 +28,22 @@ enum Suite {
     /** The same transactions, synced at every commit. */
     TPCC_SYNC,
     /** PL/pgSQL loops, calls and triggers on unsynced files. */
-    ROUTINES;
+    ROUTINES,
+    /** Online builds of inverted indexes, and text and JSON searches, on unsynced files with default caches. */
+    SEARCH;
 
     Engine.Storage storage() {
         return switch (this) {
             case MEMORY, PLANNING -> Engine.Storage.MEMORY;
-            case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES -> Engine.Storage.FILE;
+            case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH -> Engine.Storage.FILE;
             case SYNC, TPCC_SYNC -> Engine.Storage.SYNCED_FILE;
         };
     }
 
     int cacheMegabytes(int rows) {
+        if (this == SEARCH) {
+            return 0;
+        }
         return Math.max(this == PATTERNS ? 250 : 1, Math.min(2000, rows / (this == UNCACHED ? 62_500 : 4_000)));
     }
 
@@ -47,7 +52,7 @@ enum Suite {
         return switch (this) {
             case SYNC -> engine != Engine.H2 && engine != Engine.POSTGRESQL;
             case TPCC -> engine == Engine.H2 || TPCC_SYNC.includes(engine);
-            case TPCC_SYNC -> engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL;
+            case TPCC_SYNC, SEARCH -> engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL;
             case ROUTINES -> engine.isTarn() || engine == Engine.POSTGRESQL;
             case UNCACHED, PATTERNS -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             default -> engine != Engine.POSTGRESQL;
@@ -65,6 +70,7 @@ enum Suite {
                 case PLANNING -> workloads.newStatements();
                 case STARTUP -> workloads.startup();
                 case ROUTINES -> workloads.routines();
+                case SEARCH -> new Search(trial, connection).run();
                 case PATTERNS -> Patterns.run(trial);
                 case TPCH -> new Tpch(trial, connection).run();
                 case TPCC -> new Tpcc(trial).run(connection, "file");

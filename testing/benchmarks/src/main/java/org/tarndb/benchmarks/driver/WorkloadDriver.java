@@ -180,7 +180,7 @@ public final class WorkloadDriver extends BaseCommand {
 
     private static boolean supports(Engine engine, OrderIndex index) {
         return engine.isTarn()
-                || engine == Engine.SQLITE
+                || (engine == Engine.SQLITE && index != OrderIndex.TEXT)
                 || engine == Engine.POSTGRESQL
                 || index == OrderIndex.UNIQUE
                 || index == OrderIndex.PLAIN;

@@ -36,7 +36,7 @@ class WorkloadDriverTest {
 
     @ParameterizedTest
     @CsvSource({
-        "tarn_blocking, Tarn (blocking), 5",
+        "tarn_blocking, Tarn (blocking), 6",
         "h2, H2, 3",
         "hsqldb, HSQLDB, 3",
         "derby, Derby, 3",
