@@ -28,13 +28,15 @@ public enum OrderIndex {
 
     public String createSql(Target target) {
         return (this == UNIQUE ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + indexName + " ON " + target.table()
-                + (this == TEXT ? " USING gin (" : " (") + keyExpression + ")" + (predicate == null ? "" : " WHERE " + predicate)
+                + (this == TEXT ? " USING gin (" : " (") + keyExpression + ")"
+                + (predicate == null ? "" : " WHERE " + predicate)
                 + (target.online() ? " ONLINE" : "");
     }
 
     /** Returns a query that looks up one index key, passed as a parameter. */
     String lookupSql(Target target) {
-        return "SELECT o_orderkey FROM " + target.table() + " WHERE " + keyExpression + (this == TEXT ? " @@ plainto_tsquery('english', ?)" : " = ?")
+        return "SELECT o_orderkey FROM " + target.table() + " WHERE " + keyExpression
+                + (this == TEXT ? " @@ plainto_tsquery('english', ?)" : " = ?")
                 + (predicate == null ? "" : " AND " + predicate);
     }
 

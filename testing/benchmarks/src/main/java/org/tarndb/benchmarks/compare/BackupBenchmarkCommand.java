@@ -26,7 +26,9 @@ public final class BackupBenchmarkCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        require(rows >= 1_000 && rate >= FixedRateWriters.COUNT, "--rows must be at least 1000, and --rate at least " + FixedRateWriters.COUNT);
+        require(
+                rows >= 1_000 && rate >= FixedRateWriters.COUNT,
+                "--rows must be at least 1000, and --rate at least " + FixedRateWriters.COUNT);
         try (TemporaryDirectory directory = TemporaryDirectory.create();
                 TemporaryDirectory copies = TemporaryDirectory.create()) {
             Target target = ScaleTrial.target(directory.path());
@@ -101,6 +103,9 @@ public final class BackupBenchmarkCommand extends BaseCommand {
             update.executeUpdate();
         });
         FixedRateWriters.Result result = writers.measure(BASELINE_MILLIS, operation);
-        console().println("%s: %.1f s; writers reached %.1f%% of %d updates/s", name, result.seconds(), result.percent(), rate);
+        console()
+                .println(
+                        "%s: %.1f s; writers reached %.1f%% of %d updates/s",
+                        name, result.seconds(), result.percent(), rate);
     }
 }
