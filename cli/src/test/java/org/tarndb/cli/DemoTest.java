@@ -65,7 +65,7 @@ class DemoTest {
     void outputIsPlainTextAndSummaryFitsOneScreen() throws IOException {
         runDemo();
         assertTrue(output.lines().allMatch(line -> line.matches("\\p{Print}{0,80}")), output);
-        assertTrue(output.substring(output.indexOf("Building")).lines().count() < 24, output);
+        assertTrue(output.substring(output.indexOf("Write latency")).lines().count() < 24, output);
     }
 
     @Test
@@ -80,7 +80,7 @@ class DemoTest {
     @ValueSource(strings = {"20%", "0.2"})
     void committedDuplicatesFailUniqueBuild(String fraction) throws IOException {
         JsonNode builds = runDemo("--duplicates=" + fraction);
-        assertEquals(5, builds.size());
+        assertEquals(6, builds.size());
         assertTrue(output.contains("duplicate key (expected)"), output);
         for (int i = 0; i < builds.size(); i++) {
             JsonNode build = builds.get(i);
@@ -95,7 +95,7 @@ class DemoTest {
     @Test
     void survivesJournalFailures() throws IOException {
         JsonNode builds = runDemo("--sync-failures=3", "--url=jdbc:tarn:mem:failures;lock_timeout=60s");
-        assertEquals(4, builds.size());
+        assertEquals(5, builds.size());
         for (JsonNode build : builds) {
             int failures = build.get("journal_failures").asInt();
             assertTrue(failures >= 1 && failures <= 3, build::toString);
