@@ -110,8 +110,10 @@ final class Search {
             }
         });
         trial.report(new Measurement("Build the " + name + " index", "ms", 1000 * result.seconds()));
-        trial.report(new Measurement(
-                "Writes during the " + name + " build", "rows/s", result.percent() / 100 * WRITES_PER_SECOND));
+        if (!sqlite) { // SQLite blocks all writes.
+            trial.report(new Measurement(
+                    "Writes during the " + name + " build", "rows/s", result.percent() / 100 * WRITES_PER_SECOND));
+        }
         trial.report(new Measurement("Longest write during the " + name + " build", "ms", result.longestMillis()));
     }
 

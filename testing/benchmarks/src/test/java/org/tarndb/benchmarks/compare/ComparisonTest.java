@@ -67,7 +67,12 @@ class ComparisonTest {
         StringWriter console = new StringWriter();
         int exitCode = Commands.create(new CompareCommand())
                 .setOut(new PrintWriter(console))
-                .execute("--suite=search", "--engine=tarn,sqlite", "--rows=5000", "--seconds=0.001", "--output=" + output);
+                .execute(
+                        "--suite=search",
+                        "--engine=tarn,sqlite",
+                        "--rows=5000",
+                        "--seconds=0.001",
+                        "--output=" + output);
         assertEquals(0, exitCode, console::toString);
         assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Phrase |"));
     }
