@@ -57,6 +57,7 @@
 
     <antlr.version>4.13.2</antlr.version>
     <big-math.version>2.3.2</big-math.version>
+    <jbcrypt.version>0.4</jbcrypt.version>
     <scram.version>3.4</scram.version>
     <lz4.version>1.14.1</lz4.version>
     <caffeine.version>3.2.2</caffeine.version>
@@ -306,6 +307,11 @@
         <groupId>ch.obermuhlner</groupId>
         <artifactId>big-math</artifactId>
         <version>${big-math.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mindrot</groupId>
+        <artifactId>jbcrypt</artifactId>
+        <version>${jbcrypt.version}</version>
       </dependency>
       <dependency>
         <groupId>at.yawk.lz4</groupId>

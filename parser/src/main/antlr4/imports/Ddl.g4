@@ -216,7 +216,7 @@ comment
     ;
 
 objectType
-    : SCHEMA | TABLE | MATERIALIZED? VIEW | SEQUENCE | TYPE | DOMAIN | INDEX
+    : SCHEMA | TABLE | MATERIALIZED? VIEW | SEQUENCE | TYPE | DOMAIN | INDEX | EXTENSION
     ;
 
 dropBehavior
@@ -329,10 +329,22 @@ reindex
     : REINDEX (INDEX | TABLE) (CONCURRENTLY qualifiedName | qualifiedName onlineClause?)
     ;
 
-// pg_dump follows each CREATE EXTENSION with a comment.
 createExtension
-    : CREATE EXTENSION ifNotExists? name=identifier WITH? (SCHEMA identifier)? CASCADE?
-    | COMMENT ON EXTENSION name=identifier IS (STRING | NULL_)
+    : CREATE EXTENSION ifNotExists? identifier WITH? extensionOption*
+    ;
+
+extensionOption
+    : SCHEMA identifier
+    | VERSION extensionVersion
+    | CASCADE
+    ;
+
+extensionVersion
+    : identifier | STRING
+    ;
+
+updateExtension
+    : ALTER EXTENSION identifier UPDATE (TO extensionVersion)?
     ;
 
 createSchema

@@ -37,14 +37,18 @@ valueOperation
     ;
 
 prefixOperator
-    : PLUS | MINUS | OTHER_OPERATOR
+    : PLUS | MINUS | OTHER_OPERATOR | qualifiedOperator
     ;
 
 // After an operand, a question mark cannot be a parameter, so it need not be doubled.
 infixOperator
     : operatorSymbol
     | QUESTION (BAR | AMPERSAND)?
-    | OPERATOR LPAREN (identifier DOT)? operatorSymbol RPAREN
+    | qualifiedOperator
+    ;
+
+qualifiedOperator
+    : OPERATOR LPAREN (identifier DOT)? (operatorSymbol | QUESTION (BAR | AMPERSAND)?) RPAREN
     ;
 
 operatorSymbol

@@ -66,7 +66,7 @@ final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
 
     @Override
     public String getParameterClassName(int parameter) throws SQLException {
-        return JdbcTypes.javaClass(type(parameter).kind()).getName();
+        return JdbcTypes.javaClass(type(parameter)).getName();
     }
 
     @Override

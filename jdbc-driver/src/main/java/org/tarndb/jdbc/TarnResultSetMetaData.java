@@ -73,7 +73,7 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
 
     @Override
     public String getColumnClassName(int column) throws SQLException {
-        return JdbcTypes.javaClass(type(column).kind()).getName();
+        return JdbcTypes.javaClass(type(column)).getName();
     }
 
     @Override

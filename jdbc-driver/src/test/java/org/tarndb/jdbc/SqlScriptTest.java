@@ -192,7 +192,7 @@ public class SqlScriptTest {
         try (Connection connection = DriverManager.getConnection(PostgresServer.url());
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE \"" + name
-                    + "\" TEMPLATE template0 LOCALE_PROVIDER builtin BUILTIN_LOCALE 'C.UTF-8'");
+                    + "\" TEMPLATE template0 LOCALE_PROVIDER builtin BUILTIN_LOCALE 'C.UTF-8' LC_CTYPE 'C.UTF-8'");
         }
         return PostgresServer.url().replace("/postgres?", "/" + name + "?");
     }

@@ -18,7 +18,7 @@ final class UnsupportedFeatures {
 
     private static final String OBJECTS =
             "(ACCESS METHOD|CAST|COLLATION|CONVERSION|DATABASE|DEFAULT PRIVILEGES|EVENT TRIGGER"
-                    + "|EXTENSION|FOREIGN DATA WRAPPER|FOREIGN TABLE|GROUP|LANGUAGE|LARGE OBJECT"
+                    + "|FOREIGN DATA WRAPPER|FOREIGN TABLE|GROUP|LANGUAGE|LARGE OBJECT"
                     + "|OPERATOR|POLICY|RULE|SERVER|STATISTICS"
                     + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|USER MAPPING)";
 
@@ -26,6 +26,7 @@ final class UnsupportedFeatures {
     private static final List<Feature> STATEMENTS = List.of(
             new Feature("(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:TRUSTED |PROCEDURAL )*" + OBJECTS, "$1 $2"),
             new Feature("(CLUSTER|LOAD)", "$1"),
+            new Feature("ALTER EXTENSION \\S+ (ADD|DROP)", "ALTER EXTENSION ... $1"),
             new Feature("DECLARE \\S+ (?:\\w+SENSITIVE )?(SCROLL|BINARY)", "a $1 cursor"),
             new Feature("(FETCH|MOVE) (PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|BACKWARD|-)", "$1 $2"),
             new Feature("(PREPARE TRANSACTION|SECURITY LABEL)", "$1"),

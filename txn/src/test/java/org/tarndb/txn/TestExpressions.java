@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.RowExpressionCompiler;
@@ -17,7 +18,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.index.KeyQuery;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.SqlType;
@@ -46,7 +46,7 @@ public final class TestExpressions implements RowExpressionCompiler {
 
     /** Returns a class whose keys are the positions of the bits that are set in an integer. */
     @Override
-    public OperatorClass operatorClass(IndexMethod method, @Nullable String name, SqlType columnType) {
+    public OperatorClass operatorClass(IndexShape shape, int part, SqlType columnType) {
         return new OperatorClass() {
             @Override
             public String name() {

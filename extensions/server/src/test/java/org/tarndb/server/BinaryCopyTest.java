@@ -6,6 +6,8 @@ import static org.tarndb.server.TestServer.assertState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.util.HexFormat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,26 @@ class BinaryCopyTest {
             load(copy, data);
             assertEquals("[0:1][-1:0]={{NaN,Infinity},{-Infinity,NULL}}", server.run("TABLE t"));
             assertEquals(data, export(copy));
+        }
+    }
+
+    @Test
+    void copiesTypesOfExtensions() throws Exception {
+        try (TestServer server = new TestServer();
+                Connection connection = server.connect("")) {
+            CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+            server.run("CREATE EXTENSION citext; CREATE EXTENSION hstore; CREATE TABLE t (c citext, h hstore)");
+            String row = "0002" + "0000000141" + "0000000d" + "00000001" + "000000016b" + "ffffffff";
+            assertState("22P03", () -> load(copy, HEADER + row.replace("000000016b", "7fffffff6b") + "ffff"));
+            assertState("22021", () -> load(copy, HEADER + row.replace("0141", "01ff") + "ffff"));
+            assertEquals(1, load(copy, HEADER + row + "ffff"));
+            assertEquals(HEADER + row + "ffff", export(copy));
+            try (PreparedStatement query = connection.prepareStatement("SELECT h || ? FROM t WHERE c = 'a'")) {
+                query.setObject(1, Map.of("k", "v"));
+                ResultSet rows = query.executeQuery();
+                rows.next();
+                assertEquals(Map.of("k", "v"), rows.getObject(1));
+            }
         }
     }
 

@@ -130,7 +130,7 @@ public final class ArrayValue implements Array {
     @Override
     public Object getArray(long index, int count) throws SQLException {
         TypeKind kind = type.element().kind();
-        Class<?> component = kind == TypeKind.SMALLINT ? Short.class : JdbcTypes.javaClass(kind);
+        Class<?> component = kind == TypeKind.SMALLINT ? Short.class : JdbcTypes.javaClass(type.element());
         for (int i = 1; i < ArrayShape.of(elements).dimensions(); i++) {
             component = component.arrayType();
         }

@@ -46,6 +46,7 @@ import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.Inet;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NonFinite;
@@ -323,6 +324,7 @@ public final class ColumnReader {
             case TIME -> readSqlTime(rows, column, null);
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> readSqlTimestamp(rows, column, null);
             case ARRAY -> readArray(rows, column);
+            case EXTENSION -> ((ExtensionType) type).implementation().toJava(rows.getObject(column));
             case DECIMAL -> {
                 Object value = rows.getObject(column);
                 yield value instanceof NonFinite special ? (Object) special.toDouble() : value;

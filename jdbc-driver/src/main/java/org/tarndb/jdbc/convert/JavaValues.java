@@ -45,6 +45,7 @@ import org.tarndb.storage.type.ArrayBuilder;
 import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.Inet;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NonFinite;
@@ -315,7 +316,7 @@ public final class JavaValues {
             return array instanceof ArrayValue own ? own.toValue() : infer(array.getArray());
         }
         if (!value.getClass().isArray()) {
-            throw unknownClass(value);
+            return ofExtension(value);
         }
         SqlType type = Objects.requireNonNullElse(elementType(value, 1), SqlType.TEXT);
         return new SqlValue(SqlType.array(type), elements(value, type, ZoneId.systemDefault()));
@@ -365,6 +366,15 @@ public final class JavaValues {
         return subArrays > 0 ? ArrayBuilder.stack(items, SqlType.array(type)) : items;
     }
 
+    /** Converts an object whose class belongs to an extension's type. Its text makes a valid, private copy. */
+    private static SqlValue ofExtension(Object value) throws SQLException {
+        SqlType type = ExtensionType.all()
+                .filter(added -> added.implementation().javaClass().isInstance(value))
+                .findFirst()
+                .orElseThrow(() -> unknownClass(value));
+        return new SqlValue(type, type.parse(type.format(value, ZoneOffset.UTC), ZoneOffset.UTC));
+    }
+
     private static SQLException unknownClass(Object value) {
         return SqlErrors.of(
                 ErrorCode.INVALID_CAST,
@@ -386,7 +396,7 @@ public final class JavaValues {
         }
         SqlValue source = of(value instanceof Boolean && target.kind().isCharacter() ? value.toString() : value);
         if (target.kind() == SqlType.UNKNOWN.kind()) {
-            return source;
+            return jdbcType == java.sql.Types.OTHER && value instanceof String ? new SqlValue(target, value) : source;
         }
         if (target.kind() == TypeKind.DECIMAL && source.value() instanceof Double real && !Double.isFinite(real)) {
             return new SqlValue(target, NonFinite.of(real));

@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -45,8 +46,8 @@ public final class JdbcTypes {
     }
 
     /** Returns the class of the values that {@code ResultSet.getObject} returns for a type. */
-    public static Class<?> javaClass(TypeKind kind) {
-        return switch (kind) {
+    public static Class<?> javaClass(SqlType type) {
+        return switch (type.kind()) {
             case BOOLEAN -> Boolean.class;
             case SMALLINT, INTEGER -> Integer.class;
             case BIGINT -> Long.class;
@@ -60,6 +61,7 @@ public final class JdbcTypes {
             case UUID -> java.util.UUID.class;
             case ARRAY -> java.sql.Array.class;
             case UNKNOWN -> Object.class;
+            case EXTENSION -> ((ExtensionType) type).implementation().javaClass();
             default -> String.class;
         };
     }

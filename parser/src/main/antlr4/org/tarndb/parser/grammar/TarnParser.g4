@@ -59,6 +59,7 @@ statement
     | changePrivileges
     | setRole
     | createExtension
+    | updateExtension
     | truncate
     | lockTables
     | doBlock

@@ -54,6 +54,7 @@ import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.TableElement;
 import org.tarndb.parser.ast.statement.TableElement.LikeClause;
 import org.tarndb.parser.ast.statement.Truncate;
+import org.tarndb.parser.ast.statement.UpdateExtension;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
@@ -494,7 +495,35 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitCreateExtension(TarnParser.CreateExtensionContext context) {
-        return new CreateExtension(builders.names.identifier(context.name), source.position(context));
+        Map<Integer, TarnParser.ExtensionOptionContext> options = new LinkedHashMap<>();
+        for (TarnParser.ExtensionOptionContext option : context.extensionOption()) {
+            if (options.put(option.getStart().getType(), option) != null) {
+                throw source.error(option, "conflicting or redundant options", null);
+            }
+        }
+        TarnParser.ExtensionOptionContext schema = options.get(TarnParser.SCHEMA);
+        TarnParser.ExtensionOptionContext version = options.get(TarnParser.VERSION);
+        return new CreateExtension(
+                builders.names.identifier(context.identifier()),
+                context.ifNotExists() != null,
+                schema == null ? null : builders.names.identifier(schema.identifier()),
+                version == null ? null : version(version.extensionVersion()),
+                options.containsKey(TarnParser.CASCADE),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitUpdateExtension(TarnParser.UpdateExtensionContext context) {
+        return new UpdateExtension(
+                QualifiedName.of(builders.names.identifier(context.identifier())),
+                context.TO() == null ? null : version(context.extensionVersion()),
+                source.position(context));
+    }
+
+    private String version(TarnParser.ExtensionVersionContext context) {
+        return context.STRING() == null
+                ? builders.names.identifier(context.identifier()).text()
+                : LiteralBuilder.unquote(context.STRING());
     }
 
     @Override
@@ -512,6 +541,9 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
         ObjectType type = objectType(context.getChild(1));
         if (context.SET() != null && (type == ObjectType.SCHEMA || type == ObjectType.INDEX)) {
             throw source.error(context.SET().getSymbol(), "SET SCHEMA is not allowed in ALTER " + type, null);
+        }
+        if (context.SET() == null && type == ObjectType.EXTENSION) {
+            throw source.error(context.RENAME().getSymbol(), "an extension cannot be renamed", null);
         }
         return new Rename(
                 type,

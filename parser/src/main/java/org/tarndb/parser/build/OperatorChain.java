@@ -50,6 +50,7 @@ import org.tarndb.parser.grammar.TarnParser.NormalizedTestContext;
 import org.tarndb.parser.grammar.TarnParser.OperandContext;
 import org.tarndb.parser.grammar.TarnParser.OverlapsTestContext;
 import org.tarndb.parser.grammar.TarnParser.PrimaryContext;
+import org.tarndb.parser.grammar.TarnParser.QualifiedOperatorContext;
 import org.tarndb.parser.grammar.TarnParser.QuantifiedContext;
 import org.tarndb.parser.grammar.TarnParser.SimilarTestContext;
 import org.tarndb.parser.grammar.TarnParser.SymbolOperationContext;
@@ -129,10 +130,10 @@ final class OperatorChain {
         return operation instanceof SymbolOperationContext symbol ? symbol.valueOperation() : operation;
     }
 
-    private static int level(ParserRuleContext operation) {
+    private int level(ParserRuleContext operation) {
         if (operation instanceof InfixOperationContext infix) {
             InfixOperatorContext operator = infix.infixOperator();
-            return operator.OPERATOR() == null ? Precedence.ofInfix(symbol(operator)) : Precedence.OTHER;
+            return operator.qualifiedOperator() == null ? Precedence.ofInfix(symbol(operator)) : Precedence.OTHER;
         }
         return switch (operation.getStart().getType()) {
             case TarnLexer.ESCAPE -> 0;
@@ -146,9 +147,16 @@ final class OperatorChain {
         };
     }
 
-    private static String symbol(ParseTree operator) {
+    /** Returns the symbol of an operator. A schema other than {@code pg_catalog} precedes it, with a dot. */
+    private String symbol(ParseTree operator) {
         String text = operator.getText();
-        return text.equals("!=") ? "<>" : text.replace("??", "?");
+        String prefix = "";
+        if (operator.getChild(0) instanceof QualifiedOperatorContext qualified) {
+            Identifier schema = builders.names.optional(qualified.identifier());
+            prefix = schema == null || schema.text().equals("pg_catalog") ? "" : schema.text() + ".";
+            text = text.substring(Math.max(text.lastIndexOf('('), text.lastIndexOf('.')) + 1, text.length() - 1);
+        }
+        return prefix + (text.equals("!=") ? "<>" : text.replace("??", "?"));
     }
 
     /** Rejects chains of non-associative operators, such as {@code a < b < c}. */
@@ -195,12 +203,7 @@ final class OperatorChain {
     }
 
     private Expression infix(Expression left, InfixOperationContext context) {
-        InfixOperatorContext operator = context.infixOperator();
-        Identifier schema = builders.names.optional(operator.identifier());
-        if (schema != null && !schema.text().equals("pg_catalog")) {
-            throw builders.source.unsupported(operator, "a user-defined operator");
-        }
-        String symbol = symbol(operator.OPERATOR() == null ? operator : operator.operatorSymbol());
+        String symbol = symbol(context.infixOperator());
         if (context.quantified() != null) {
             return quantified(left, symbol, context.quantified());
         }

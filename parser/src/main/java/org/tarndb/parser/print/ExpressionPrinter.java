@@ -89,8 +89,13 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         return out.add(escape(node.operator())).addIf(separate, " ").expression(node.operand(), Precedence.SIGN);
     }
 
-    private static String escape(String operator) {
-        return operator.replace("?", "??");
+    private String escape(String operator) {
+        int dot = operator.lastIndexOf('.');
+        String symbol = operator.substring(dot + 1).replace("?", "??");
+        return dot < 0
+                ? symbol
+                : "OPERATOR(" + out.operatorSchema(operator.substring(0, dot), operator.substring(dot + 1)) + "."
+                        + symbol + ")";
     }
 
     /** Iterates over the left operands, because recursion could overflow the stack on a long chain. */

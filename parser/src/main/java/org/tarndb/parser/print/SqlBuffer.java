@@ -75,6 +75,11 @@ final class SqlBuffer {
         return name(rewriter.function(name));
     }
 
+    /** Returns the quoted schema of a qualified operator. */
+    String operatorSchema(String schema, String symbol) {
+        return '"' + rewriter.operatorSchema(schema, symbol).replace("\"", "\"\"") + '"';
+    }
+
     SqlBuffer target(QualifiedName name) {
         return name(rewriter.target(name));
     }

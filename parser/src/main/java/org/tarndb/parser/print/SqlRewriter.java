@@ -17,6 +17,11 @@ public interface SqlRewriter {
         return name;
     }
 
+    /** Returns the schema to print in {@code OPERATOR(schema.symbol)}. */
+    default String operatorSchema(String schema, String symbol) {
+        return schema;
+    }
+
     /** Returns the name to print for the table that a statement modifies. */
     default QualifiedName target(QualifiedName name) {
         return name;

@@ -22,6 +22,7 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.Routine;
@@ -30,9 +31,11 @@ import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.UserDef;
@@ -41,6 +44,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -56,10 +60,8 @@ public final class BindContext {
 
     private static final int MAX_INLINED_BODIES = 500;
 
-    /**
-     * The functions that PostgreSQL keeps outside {@code pg_catalog}, so that clients qualify them with another schema.
-     */
-    static final Set<String> EXTENSION_FUNCTIONS = Set.of("uuid_generate_v4", "gen_random_uuid", "_pg_expandarray");
+    /** The built-in function that PostgreSQL keeps in {@code information_schema}. */
+    static final String EXPAND_ARRAY = "_pg_expandarray";
 
     private final ParameterTypes parameters;
     private final boolean allowsParameters;
@@ -77,14 +79,18 @@ public final class BindContext {
     /** The search path and user of the statement, which apply to the bodies of functions even in stored SQL. */
     private SearchPath sessionPath;
 
-    /** The test for the routines that the current stored SQL may call, or null outside stored SQL. */
-    private @Nullable Predicate<RoutineDef> storedCalls;
+    /** The test for the routines and extensions that the current stored SQL may use, or null outside stored SQL. */
+    private @Nullable Predicate<SchemaObject> storedCalls;
 
     /** The context of the statement into which this one's function body is inlined, or this context. */
     private BindContext root = this;
 
     private final Set<Volatility> called = EnumSet.noneOf(Volatility.class);
     private boolean isIndex;
+
+    /** Whether the catalog has only the types or routines of one expression, and lacks the extensions. */
+    private boolean isPartial;
+
     private int inlinedBodies;
     private List<Long> inlining = List.of();
     private int sideEffects;
@@ -132,6 +138,14 @@ public final class BindContext {
         }
         BindContext context = ofStoredSql(catalog);
         context.isIndex = true;
+        context.isPartial = true;
+        return context;
+    }
+
+    /** Creates the context for a stored expression that can name only the types of some columns, and extensions. */
+    public static BindContext ofTypes(List<ColumnDef> columns) {
+        BindContext context = new BindContext(NameResolver.ofTypes(columns), null, Cancellation.never());
+        context.isPartial = true;
         return context;
     }
 
@@ -228,8 +242,8 @@ public final class BindContext {
         return inStoredSql(routine -> sql.uses().contains(ObjectAddress.of(routine)), analysis);
     }
 
-    private <T> T inStoredSql(Predicate<RoutineDef> calls, Supplier<T> analysis) {
-        Predicate<RoutineDef> outerCalls = storedCalls;
+    private <T> T inStoredSql(Predicate<SchemaObject> calls, Supplier<T> analysis) {
+        Predicate<SchemaObject> outerCalls = storedCalls;
         storedCalls = calls;
         NameResolver outerNames = names;
         References outerReferences = references;
@@ -371,13 +385,24 @@ public final class BindContext {
 
     /** Resolves the name of a type or a domain. */
     public ColumnDef declare(TypeName name) {
+        if ((isStoredSql() || root.isPartial)
+                && !BuiltinTypes.names().contains(name.builtinName())
+                && names.find(name.name()) == null) {
+            SqlType added = ExtensionType.all()
+                    .filter(type -> type.shortName().equals(name.name().last().text()))
+                    .findFirst()
+                    .orElse(null);
+            if (added != null) {
+                return new ColumnDef("value", name.array() ? SqlType.array(added) : added, true, null);
+            }
+        }
         return TypeNames.declare(name, namesFor(name));
     }
 
     private NameResolver namesFor(TypeName type) {
         if (!BuiltinTypes.names().contains(type.builtinName())) {
             SearchPath path = names.path();
-            boolean builtIn = names.find(type.name()) == null;
+            boolean builtIn = TypeNames.find(type, names) == null;
             privileges.addBuiltIn(catalog -> builtIn && new NameResolver(catalog, path).find(type.name()) == null);
         }
         return names;
@@ -387,18 +412,71 @@ public final class BindContext {
     public String functionName(FunctionCall call) {
         QualifiedName schema = call.name().qualifier();
         String last = call.name().last().text();
-        if (schema == null || schema.last().text().equals(Catalog.PG_CATALOG) || EXTENSION_FUNCTIONS.contains(last)) {
+        if (schema == null || schema.last().text().equals(Catalog.PG_CATALOG) || last.equals(EXPAND_ARRAY)) {
             return last;
         }
-        if (!SearchPath.isTemporary(names.path().expand(schema.last().text()))) {
+        if (!isStoredSql()
+                && !root.isPartial
+                && !SearchPath.isTemporary(names.path().expand(schema.last().text()))) {
             names.requireSchema(schema.last().text());
         }
         return call.name().toString();
     }
 
-    /** Chooses the overload of a function or operator. {@code argumentNames} names the trailing arguments. */
-    public ResolvedCall resolve(String name, List<Expr> arguments, List<String> argumentNames) {
-        ResolvedCall call = BuiltinFunctions.REGISTRY.resolve(name, Exprs.types(arguments), argumentNames);
+    private ExtensionScope extensions() {
+        return new ExtensionScope(names, storedCalls == null && root.isPartial ? object -> true : storedCalls);
+    }
+
+    private static @Nullable String schemaOf(QualifiedName function) {
+        QualifiedName schema = function.qualifier();
+        return schema == null || function.last().text().equals(EXPAND_ARRAY)
+                ? null
+                : schema.last().text();
+    }
+
+    /** Returns the built-in functions and those of extensions that a name can denote. */
+    FunctionRegistry functions(QualifiedName name) {
+        return extensions().functions(schemaOf(name), name.last().text());
+    }
+
+    /** Chooses the overload of a function that the SQL names. {@code argumentNames} names the trailing arguments. */
+    public ResolvedCall resolve(QualifiedName name, List<Expr> arguments, List<String> argumentNames) {
+        ResolvedCall call =
+                extensions().function(schemaOf(name), name.last().text(), Exprs.types(arguments), argumentNames);
+        ExtensionDef extension = use(call);
+        if (extension != null) {
+            references.setExtension(name, extension);
+        }
+        return checked(call, arguments, argumentNames);
+    }
+
+    /** Chooses the overload of an operator or a subscript, or of a built-in function. */
+    public ResolvedCall resolve(String name, List<Expr> arguments) {
+        return checked(overload(name, Exprs.types(arguments)), arguments, List.of());
+    }
+
+    ResolvedCall overload(String name, List<SqlType> types) {
+        if (Character.isLetter(name.charAt(name.length() - 1))) {
+            return BuiltinFunctions.REGISTRY.resolve(name, types);
+        }
+        ResolvedCall call = extensions().operator(name, types);
+        use(call);
+        return call;
+    }
+
+    /** Records the dependency on the extension of a function, and returns the extension if the catalog has it. */
+    private @Nullable ExtensionDef use(ResolvedCall call) {
+        String name = call.definition().extension();
+        if (name == null) {
+            return null;
+        }
+        references.addExtension(name);
+        privileges.addBuiltIn(catalog -> false);
+        return names.catalog().extension(name);
+    }
+
+    private ResolvedCall checked(ResolvedCall call, List<Expr> arguments, List<String> argumentNames) {
+        String name = call.definition().sqlName();
         if (call.resultType().baseType().kind() == TypeKind.ROW && !name.equals("nullif")) {
             for (int i = 0; i < arguments.size() && argumentNames.isEmpty(); i++) {
                 Coercer.requireSameFields(
@@ -414,7 +492,7 @@ public final class BindContext {
 
     /** Calls a scalar function or operator, converting the arguments. */
     public Call call(String name, List<Expr> arguments) {
-        return call(resolve(name, arguments, List.of()), arguments);
+        return call(resolve(name, arguments), arguments);
     }
 
     Call call(ResolvedCall call, List<Expr> arguments) {

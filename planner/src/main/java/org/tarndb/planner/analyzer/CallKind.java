@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.planner.function.FunctionDefinition;
-import org.tarndb.planner.function.builtin.BuiltinFunctions;
+import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -29,7 +29,7 @@ public enum CallKind {
     }
 
     /** Classifies a call of a built-in function. Returns null for a scalar or unknown function. */
-    static @Nullable CallKind of(FunctionCall call) {
+    static @Nullable CallKind of(FunctionCall call, FunctionRegistry registry) {
         String name = call.name().last().text();
         if (call.over() != null) {
             return WINDOW;
@@ -37,22 +37,22 @@ public enum CallKind {
         if (name.equals("grouping")) {
             return GROUPING;
         }
-        if (call.withinGroup().isEmpty() && BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.WINDOW)) {
+        if (call.withinGroup().isEmpty() && registry.hasKind(name, FunctionDefinition.Kind.WINDOW)) {
             throw errorAt(call, ErrorCode.WRONG_OBJECT_TYPE, "window function " + name + " requires an OVER clause");
         }
-        CallKind kind = ofBuiltIn(name);
+        CallKind kind = ofBuiltIn(name, registry);
         return kind == WINDOW ? AGGREGATE : kind;
     }
 
-    static @Nullable CallKind ofBuiltIn(String name) {
-        if (BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.WINDOW)) {
+    static @Nullable CallKind ofBuiltIn(String name, FunctionRegistry registry) {
+        if (registry.hasKind(name, FunctionDefinition.Kind.WINDOW)) {
             return WINDOW;
         }
-        if (BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.AGGREGATE)
-                || BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.ORDERED_SET_AGGREGATE)) {
+        if (registry.hasKind(name, FunctionDefinition.Kind.AGGREGATE)
+                || registry.hasKind(name, FunctionDefinition.Kind.ORDERED_SET_AGGREGATE)) {
             return AGGREGATE;
         }
-        return BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.SET_RETURNING) ? SET_RETURNING : null;
+        return registry.hasKind(name, FunctionDefinition.Kind.SET_RETURNING) ? SET_RETURNING : null;
     }
 
     /** Throws WRONG_OBJECT_TYPE if a call of a function that is not an aggregate uses the syntax of one. */

@@ -31,7 +31,6 @@ import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -59,9 +58,9 @@ public final class Coercer {
         this.parameters = context.parameters();
     }
 
-    /** Returns the named row types and their fields that the bound SQL relies on. */
-    public List<ObjectAddress> rowTypeUses() {
-        return context.references().rowTypeUses();
+    /** Returns the objects that the bound SQL relies on. */
+    public References references() {
+        return context.references();
     }
 
     public static boolean isUnknown(Expr expr) {

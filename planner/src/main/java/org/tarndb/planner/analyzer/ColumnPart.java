@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
@@ -15,10 +16,12 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.PartAssignment;
 import org.tarndb.planner.expr.PartAssignment.Kind;
 import org.tarndb.planner.expr.PartAssignment.Step;
+import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.ArrayShape;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -30,6 +33,9 @@ public final class ColumnPart {
     private final List<Expr> subscripts = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private ColumnDef part;
+
+    /** Whether the only subscript belongs to an extension's type, whose function assigns the part. */
+    private boolean byFunction;
 
     /** Binds the {@linkplain org.tarndb.parser.ast.statement.ColumnTarget#steps steps} that lead to the part. */
     public ColumnPart(ColumnDef column, List<Expression> path, ExpressionBinder binder, BindContext context) {
@@ -49,6 +55,8 @@ public final class ColumnPart {
                 addArraySubscripts(path.subList(first, next));
             } else if (part.type().kind() == TypeKind.JSONB && step instanceof Subscript subscript) {
                 add(Kind.JSON_ITEM, List.of(jsonSubscript(subscript.index())), part.withDomain(null));
+            } else if (hasSubscripts(part.type(), "[]=") && step instanceof Subscript subscript) {
+                addExtensionSubscript(subscript);
             } else {
                 throw errorAt(
                         step,
@@ -79,6 +87,25 @@ public final class ColumnPart {
                 Kind.FIELD,
                 List.of(position, row.fields().size()),
                 ColumnDef.of(row.fields().get(position)));
+    }
+
+    /** Returns whether a type belongs to an extension that has the function for reading or assigning a subscript. */
+    static boolean hasSubscripts(SqlType type, String function) {
+        return type instanceof ExtensionType added
+                && Objects.requireNonNull(AvailableExtension.find(added.name().extension()))
+                        .declares(function);
+    }
+
+    private void addExtensionSubscript(Subscript node) {
+        if (!steps.isEmpty() || byFunction) {
+            throw StatementErrors.unsupported("assignment to a subscript of a nested " + part.type(), node);
+        }
+        Expr key = binder.bindOperand(node.index());
+        List<SqlType> types = context.overload("[]=", List.of(part.type(), SqlType.UNKNOWN, SqlType.UNKNOWN))
+                .argumentTypes();
+        add(context.coercer().require(key, types.get(1), "subscript", node));
+        part = part.withType(types.get(2)).withDomain(null);
+        byFunction = true;
     }
 
     private void addArraySubscripts(List<Expression> nodes) {
@@ -141,7 +168,14 @@ public final class ColumnPart {
      * @param placement translates each subscript to the numbering of the other two expressions
      */
     public Expr assign(Expr old, Expr value, UnaryOperator<Expr> placement) {
-        if (steps.isEmpty()) {
+        if (byFunction) {
+            return context.call(
+                    "[]=",
+                    List.of(
+                            old,
+                            placement.apply(subscripts.get(0)),
+                            context.coercer().coerce(value, part.type())));
+        } else if (steps.isEmpty()) {
             return value;
         }
         List<Expr> children = new ArrayList<>(List.of(old, value));

@@ -30,7 +30,6 @@ import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -173,8 +172,7 @@ final class ComparisonBinder {
                 all.stream().filter(value -> !Coercer.isUnknown(value)).toList();
         Exprs.types(typed).stream()
                 .distinct()
-                .forEach(type -> BuiltinFunctions.REGISTRY.resolve(
-                        "=", List.of(typed.get(0).type(), type)));
+                .forEach(type -> context.overload("=", List.of(typed.get(0).type(), type)));
         if (typed.size() < all.size()) {
             SqlType common = Coercions.commonType("IN", Exprs.types(all));
             all.replaceAll(value -> context.coercer().resolveLike(value, common));
@@ -232,9 +230,8 @@ final class ComparisonBinder {
         }
         SqlType element =
                 Coercer.isUnknown(right) ? SqlType.UNKNOWN : right.type().element();
-        List<SqlType> types = BuiltinFunctions.REGISTRY
-                .resolve(node.operator(), List.of(left.type(), element))
-                .argumentTypes();
+        List<SqlType> types =
+                context.overload(node.operator(), List.of(left.type(), element)).argumentTypes();
         Expr operand = context.coercer().resolveLike(left, types.get(0));
         Expr array = context.coercer().resolveLike(right, SqlType.array(types.get(1)));
         return quantify(
@@ -263,8 +260,7 @@ final class ComparisonBinder {
                     "subquery has too " + (fields.size() < columns.size() ? "many" : "few") + " columns");
         }
         for (int i = 0; i < fields.size(); i++) {
-            SqlType type = BuiltinFunctions.REGISTRY
-                    .resolve(operator, List.of(fields.get(i).type(), columns.get(i)))
+            SqlType type = context.overload(operator, List.of(fields.get(i).type(), columns.get(i)))
                     .argumentTypes()
                     .get(0);
             fields.set(i, context.coercer().resolveLike(fields.get(i), type));

@@ -5,11 +5,13 @@ import java.util.Comparator;
 import java.util.List;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.FieldChecks;
 import org.tarndb.planner.expr.RowField;
+import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -40,6 +42,11 @@ public final class DomainBinder {
 
     /** Checks the result of a call if the function builds rows from JSON, which only the binder can check. */
     public static Expr checkResult(String function, List<Expression> arguments, Expr result, BindContext context) {
+        if (result instanceof Call call
+                && call.function() instanceof FunctionDefinition added
+                && added.extension() != null) {
+            return checkFields(result, context);
+        }
         if (!function.startsWith("json")
                 || !function.contains("_record")
                 || result.type().kind() != TypeKind.ROW) {

@@ -367,7 +367,7 @@ public final class ExpressionBinder {
     /** Classifies a call. Returns null for a scalar or unknown function. */
     public @Nullable CallKind kindOf(FunctionCall node) {
         RoutineBinder stored = node.over() == null ? RoutineBinder.of(context, node) : null;
-        return stored == null ? CallKind.of(node) : stored.kind(this);
+        return stored == null ? CallKind.of(node, context.functions(node.name())) : stored.kind(this);
     }
 
     /** Returns whether a call resolves to a stored function. If built-in ones compete, this binds the arguments. */

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
 import org.tarndb.parser.ast.expression.ArraySubquery;
@@ -292,7 +293,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         for (Expression argument : node.arguments()) {
             if (argument instanceof NamedArgument named) {
                 if (named.name() == null || named.variadic()) {
-                    return spreadCall(function, bound, named);
+                    return spreadCall(node.name(), bound, named);
                 }
                 names.add(named.name().text());
             }
@@ -305,7 +306,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             // f(row) is another notation for (row).f, unless a function matches.
             OutputColumn field = RowScope.find(
                     OutputColumn.fieldsOf(bound.get(0)), node.name().last());
-            if (field != null && node.name().isSimple() && !exists(function, bound)) {
+            if (field != null && node.name().isSimple() && !exists(node.name(), bound)) {
                 context.references().addField(bound.get(0).type(), function);
                 context.references()
                         .addEquivalent(
@@ -320,11 +321,11 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                 && Casts.exists(bound.get(0).type(), target)) {
             return cast(bound.get(0), target);
         }
-        Expr call = context.call(context.resolve(function, bound, names), bound);
+        Expr call = context.call(context.resolve(node.name(), bound, names), bound);
         return function.equals("nullif") ? adjustNullIf(call, bound) : call;
     }
 
-    private boolean exists(String function, List<Expr> arguments) {
+    private boolean exists(QualifiedName function, List<Expr> arguments) {
         try {
             context.resolve(function, arguments, List.of());
             return true;
@@ -337,14 +338,14 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     /** Binds the call of a built-in function whose last argument is marked VARIADIC. */
-    private Expr spreadCall(String function, List<Expr> bound, NamedArgument last) {
+    private Expr spreadCall(QualifiedName function, List<Expr> bound, NamedArgument last) {
         SqlType array = bound.get(bound.size() - 1).type();
         if (array.kind() != TypeKind.ARRAY) {
             throw errorAt(last, ErrorCode.DATATYPE_MISMATCH, "VARIADIC argument must be an array");
         }
         List<Expr> elements = new ArrayList<>(bound);
         elements.set(bound.size() - 1, Literal.ofNull(array.element()));
-        ResolvedCall call = last.name() != null || function.matches("greatest|least")
+        ResolvedCall call = last.name() != null || function.last().text().matches("greatest|least")
                 ? null
                 : context.resolve(function, elements, List.of()).withSpreadArray();
         if (call == null) {
@@ -364,7 +365,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             List<Expr> widened = arguments.stream()
                     .<Expr>map(argument -> new CastExpr(argument, SqlType.DOUBLE))
                     .toList();
-            call = context.call(context.resolve("nullif", widened, List.of()), widened);
+            call = context.call(context.resolve("nullif", widened), widened);
         }
         TypeKind common = call.type().kind();
         boolean comparable =
@@ -573,7 +574,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         Expr operand = subscripted(base);
         boolean sliced = steps.stream().anyMatch(Slice.class::isInstance);
-        if (operand.type().kind() == TypeKind.JSONB) {
+        if (operand.type().kind() == TypeKind.EXTENSION || operand.type().kind() == TypeKind.JSONB) {
             if (sliced) {
                 throw errorAt(last, ErrorCode.DATATYPE_MISMATCH, "cannot slice type " + operand.type());
             }
@@ -601,7 +602,9 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     private Expr subscripted(Expression node) {
         Expr operand = binder.bind(node);
-        if (operand.type().kind() != TypeKind.ARRAY && operand.type().kind() != TypeKind.JSONB) {
+        if (operand.type().kind() != TypeKind.ARRAY
+                && operand.type().kind() != TypeKind.JSONB
+                && !ColumnPart.hasSubscripts(operand.type(), "[]")) {
             throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, "cannot subscript type " + operand.type());
         }
         return operand;

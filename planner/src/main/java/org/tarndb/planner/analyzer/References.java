@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
@@ -17,6 +18,7 @@ import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -41,6 +43,8 @@ public final class References {
     /** The named row types whose fields are columns of a FROM item. */
     private final Set<SqlType> expandedTypes = new LinkedHashSet<>(0);
 
+    private final Set<String> extensions = new LinkedHashSet<>(0);
+    private final IdentityHashMap<QualifiedName, ExtensionDef> extensionCalls = new IdentityHashMap<>(0);
     private boolean selectsFields;
 
     /**
@@ -138,6 +142,24 @@ public final class References {
     /** Returns the named row types and their fields that the statement relies on. */
     public List<ObjectAddress> rowTypeUses() {
         return rowTypeUses;
+    }
+
+    void addExtension(String name) {
+        extensions.add(name);
+    }
+
+    /** Returns the extensions whose functions or operators the statement calls. */
+    public List<ObjectAddress> extensions() {
+        return extensions.stream().map(ExtensionDef::address).toList();
+    }
+
+    void setExtension(QualifiedName function, ExtensionDef extension) {
+        extensionCalls.put(function, extension);
+    }
+
+    /** Returns the extension of a bound call, or null. Names are compared by identity. */
+    public @Nullable ExtensionDef extensionOf(QualifiedName function) {
+        return extensionCalls.get(function);
     }
 
     private List<Expression> expansion(Expression node) {

@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -39,6 +40,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.Intrinsic;
@@ -116,16 +118,22 @@ public final class RoutineBinder {
                 throw errorAt(name, ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for schema " + schema);
             }
             found |= !routines.isEmpty();
-            path.add(
-                    schema.equals(Catalog.PG_CATALOG) && !BindContext.EXTENSION_FUNCTIONS.contains(last)
-                            ? null
-                            : routines);
+            path.add(routines);
+            if (schema.equals(Catalog.PG_CATALOG)
+                    || names.catalog().extensions().stream()
+                            .anyMatch(extension -> extension.name().schema().equals(schema)
+                                    && AvailableExtension.of(extension).declares(last))) {
+                path.add(null);
+            }
         }
         if (!found && !context.isStoredSql()) {
             SearchPath searched = names.path();
             context.privileges()
                     .addBuiltIn(catalog -> Routines.visible(new NameResolver(catalog, searched), name)
                             .isEmpty());
+        }
+        if (found && Collections.frequency(path, null) > 1 && !BuiltinFunctions.REGISTRY.contains(last)) {
+            path.remove(null); // The functions of an extension take the position of its schema.
         }
         return found ? new RoutineBinder(context, node, path) : null;
     }
@@ -150,7 +158,7 @@ public final class RoutineBinder {
 
     private boolean includesBuiltIns() {
         return path.contains(null)
-                && BuiltinFunctions.REGISTRY.contains(node.name().last().text());
+                && context.functions(node.name()).contains(node.name().last().text());
     }
 
     /** Classifies the call like {@link CallKind#of}. If the overloads differ in kind, this binds the arguments. */
@@ -161,14 +169,14 @@ public final class RoutineBinder {
             if (routines != null) {
                 routines.forEach(routine -> kinds.add(kindOf(routine)));
             } else if (includesBuiltIns()) {
-                kinds.add(CallKind.ofBuiltIn(node.name().last().text()));
+                kinds.add(CallKind.ofBuiltIn(node.name().last().text(), context.functions(node.name())));
             }
         }
         if (kinds.size() == 1) {
             return kinds.iterator().next();
         }
         RoutineMatch match = choose(binder.bindOperands(values(node)), false);
-        return match == null ? CallKind.of(node) : kindOf(match.routine());
+        return match == null ? CallKind.of(node, context.functions(node.name())) : kindOf(match.routine());
     }
 
     boolean isChosen(ExpressionBinder binder) {
@@ -194,7 +202,7 @@ public final class RoutineBinder {
         }
         RoutineMatch.CallSite site =
                 new RoutineMatch.CallSite(node.name().toString(), types, names, variadic, procedure);
-        RoutineMatch match = RoutineMatch.choose(site, path, BuiltinFunctions.REGISTRY);
+        RoutineMatch match = RoutineMatch.choose(site, path, context.functions(node.name()));
         if (match == null && (procedure || !includesBuiltIns())) {
             throw StatementErrors.locate(node, site.undefined());
         }

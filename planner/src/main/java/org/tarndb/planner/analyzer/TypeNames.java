@@ -2,12 +2,15 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TypeDef;
@@ -15,6 +18,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 
 /** Resolution of syntax-tree type names to SQL types. */
@@ -42,9 +46,9 @@ public final class TypeNames {
 
     /** Resolves a type name like {@link #toSqlType}, but accepts a domain. Returns a column of the type. */
     public static ColumnDef declare(TypeName name, NameResolver names) {
-        SchemaObject found = BuiltinTypes.names().contains(name.builtinName()) ? null : names.find(name.name());
+        SchemaObject found = find(name, names);
         SqlType type;
-        if (found != null && (found.kind() == ObjectKind.TYPE || found.hasRowType())) {
+        if (found != null && definesType(found)) {
             String schema = found.name().schema();
             // A cached plan is valid only for this user and catalog, so executions need not repeat the check.
             if (!names.path().hasUsage(schema, names.catalog())) {
@@ -55,7 +59,11 @@ public final class TypeNames {
             }
             type = found instanceof DomainDef domain
                     ? domain.value().type()
-                    : found instanceof TypeDef labels ? labels.type() : found.rowType();
+                    : found instanceof TypeDef labels
+                            ? labels.type()
+                            : found instanceof ExtensionDef extension
+                                    ? extension.type(name.name().last().text())
+                                    : found.rowType();
         } else {
             type = builtin(name);
         }
@@ -64,8 +72,25 @@ public final class TypeNames {
                 .withDomain(found instanceof DomainDef domain ? new DomainDef.Use(domain, name.array()) : null);
     }
 
+    /** Returns the object that a type name denotes, or null if the name is built in or undefined. */
+    public static @Nullable SchemaObject find(TypeName name, NameResolver names) {
+        if (BuiltinTypes.names().contains(name.builtinName())) {
+            return null;
+        }
+        SchemaObject found = names.find(name.name());
+        return found != null ? found : names.catalog().object(new ObjectName(Catalog.PG_CATALOG, name.builtinName()));
+    }
+
+    public static boolean definesType(SchemaObject object) {
+        return object.kind() == ObjectKind.TYPE || object instanceof ExtensionDef || object.hasRowType();
+    }
+
     /** Applies a COLLATE clause. */
     static SqlType collate(SqlType type, Collation collation) {
+        if (ExtensionType.isString(type.baseType())) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "a collation for type " + type + " is not supported");
+        }
         if (!type.baseType().kind().isCharacter()) {
             throw new TarnException(ErrorCode.DATATYPE_MISMATCH, "collations are not supported by type " + type);
         }

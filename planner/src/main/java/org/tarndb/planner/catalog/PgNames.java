@@ -165,8 +165,9 @@ public record PgNames(PgObjects objects, SearchPath path) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "only user-defined objects can be identified");
         }
         String name = quote(Objects.requireNonNull(objects.catalog().nameOf(address)));
-        if (address.kind() == ObjectKind.SCHEMA) {
-            return new @Nullable Object[] {"schema", null, name, name};
+
+        if (address.kind() == ObjectKind.SCHEMA || address.kind() == ObjectKind.EXTENSION) {
+            return new @Nullable Object[] {address.kind().label(), null, name, name};
         }
         SchemaObject object = objects.catalog().containerOf(address);
         String schema = quote(object.name().schema());

@@ -27,6 +27,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.Namespace;
@@ -41,6 +42,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -60,6 +62,7 @@ public final class PgObjects {
 
     public static final long PG_TYPE_OID = 1247;
     public static final long PG_PROC_OID = 1255;
+    private static final long PG_EXTENSION_OID = 3079;
     private static final long PG_ATTRDEF_OID = 2604;
     private static final long PG_NAMESPACE_OID = 2615;
     public static final long PG_REWRITE_OID = 2618;
@@ -75,6 +78,7 @@ public final class PgObjects {
             entry("pg_class", PG_CLASS_OID),
             entry("pg_database", 1262L),
             entry("pg_attrdef", PG_ATTRDEF_OID),
+            entry("pg_extension", PG_EXTENSION_OID),
             entry("pg_depend", 2608L),
             entry("pg_rewrite", PG_REWRITE_OID),
             entry("pg_trigger", PG_TRIGGER_OID),
@@ -348,12 +352,26 @@ public final class PgObjects {
         return object.hasRowType() ? TypeOids.ofRowType(object.id()) : TypeOids.ofObject(object.id());
     }
 
-    private static List<PgType> typesOf(SchemaObject object) {
+    public static List<PgType> typesOf(SchemaObject object) {
         long oid = typeOid(object);
         if (object instanceof TypeDef || object.hasRowType()) {
             SqlType type = object instanceof TypeDef definition ? definition.type() : object.rowType();
             return withArray(new PgType(
                     oid, object.name(), type, TypeOids.length(type), TypeOids.of(SqlType.array(type)), null, object));
+        }
+        if (object instanceof ExtensionDef extension) {
+            return extension.types().stream()
+                    .map(extension::type)
+                    .flatMap(type -> withArray(new PgType(
+                                    TypeOids.of(type),
+                                    new ObjectName(object.name().schema(), type.shortName()),
+                                    type,
+                                    -1,
+                                    TypeOids.of(SqlType.array(type)),
+                                    null,
+                                    object))
+                            .stream())
+                    .toList();
         }
         if (object instanceof DomainDef domain) {
             SqlType base = domain.value().type();
@@ -373,6 +391,11 @@ public final class PgObjects {
         long indexOid = PgRelation.indexOid(address.id(), address.part());
         return switch (address.kind()) {
             case SCHEMA -> new Location(PG_NAMESPACE_OID, schemas.getOrDefault(address.name(), 0L), 0);
+            case EXTENSION ->
+                new Location(
+                        PG_EXTENSION_OID,
+                        address.id() == 0 ? TypeOids.ofObject(ExtensionType.idOf(address.name())) : oid,
+                        0);
             case TYPE ->
                 new Location(
                         PG_TYPE_OID,

@@ -8,7 +8,6 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ExpressionBinder;
-import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RoutineBinder;
 import org.tarndb.planner.analyzer.RowScope;
@@ -55,10 +54,9 @@ public final class RowExpressionBinder {
 
     private static BindContext contextOf(TableDef table, Expression node) {
         List<String> used = RowExpressionService.columnNames(node);
-        NameResolver types = NameResolver.ofTypes(table.columns().stream()
+        return BindContext.ofTypes(table.columns().stream()
                 .filter(column -> used.contains(column.name()))
                 .toList());
-        return BindContext.of(types.catalog(), types.path());
     }
 
     public Coercer coercer() {

@@ -25,6 +25,7 @@ import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.function.builtin.OperatorClasses;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RowExpression;
@@ -38,7 +39,6 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
@@ -123,8 +123,12 @@ public final class RowExpressionService implements RowExpressionCompiler {
     }
 
     @Override
-    public OperatorClass operatorClass(IndexMethod method, @Nullable String name, SqlType type) {
-        return OperatorClasses.find(OperatorClasses.all(), method, name, type);
+    public OperatorClass operatorClass(IndexShape shape, int part, SqlType type) {
+        return OperatorClasses.find(
+                OperatorClasses.of(shape.uses()),
+                shape.method(),
+                shape.columns().get(part).operatorClass(),
+                type);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.tarndb.planner.function;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -50,6 +51,21 @@ public final class Arguments {
     /** Creates arguments for another execution of the same call, sharing the {@link #cached} value. Thread-safe. */
     public Arguments withContext(EvaluationContext other) {
         return new Arguments(types, resultType, other, cache);
+    }
+
+    /** Creates the arguments of a nested call, including its defaults. It shares the {@link #cached} value. */
+    public Arguments forCall(ResolvedCall call, Object... given) {
+        List<SqlType> all = new ArrayList<>(call.argumentTypes());
+        call.defaults().forEach(omitted -> all.add(omitted.type()));
+        Arguments nested = new Arguments(all, call.resultType(), context, cache);
+        for (int i = 0; i < all.size(); i++) {
+            nested.set(
+                    i,
+                    i < given.length
+                            ? given[i]
+                            : call.defaults().get(i - given.length).value());
+        }
+        return nested;
     }
 
     public void set(int index, @Nullable Object value) {

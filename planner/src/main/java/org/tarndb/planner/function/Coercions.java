@@ -9,6 +9,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.DataType;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -46,6 +48,13 @@ public final class Coercions {
         }
         if (to.kind() == TypeKind.OID_ALIAS) {
             return Casts.exists(from, to);
+        }
+        if (from.kind() == TypeKind.EXTENSION || to.kind() == TypeKind.EXTENSION) {
+            DataType.CastContext declared = ExtensionType.castContext(from, to);
+            if (declared != null || from.kind() == to.kind()) {
+                return from.equals(to)
+                        || (declared != null && Context.valueOf(declared.name()).compareTo(context) <= 0);
+            }
         }
         if (from.kind() != to.kind()) {
             return requiredContext(from.kind(), to.kind()).compareTo(context) <= 0;
@@ -168,6 +177,8 @@ public final class Coercions {
         if (kind.isNetwork()) {
             return TypeKind.INET;
         }
-        return kind.isCharacter() ? TypeKind.TEXT : kind.isBitString() ? TypeKind.VARBIT : kind;
+        return kind.isCharacter() || ExtensionType.isString(type)
+                ? TypeKind.TEXT
+                : kind.isBitString() ? TypeKind.VARBIT : kind;
     }
 }

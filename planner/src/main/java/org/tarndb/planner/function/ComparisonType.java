@@ -7,6 +7,7 @@ import java.util.Objects;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -52,6 +53,9 @@ public record ComparisonType(SqlType target) {
         }
         if (a.isNetwork() && b.isNetwork()) {
             return SqlType.of(TypeKind.INET);
+        }
+        if ((a.isCharacter() && ExtensionType.isString(right)) || (b.isCharacter() && ExtensionType.isString(left))) {
+            return SqlType.TEXT;
         }
         if (a.isBitString() && b.isBitString()) {
             return SqlType.of(TypeKind.VARBIT);

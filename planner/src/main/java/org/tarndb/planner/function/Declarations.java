@@ -2,6 +2,7 @@ package org.tarndb.planner.function;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.Function.NullPolicy;
 import org.tarndb.planner.function.FunctionDefinition.Kind;
@@ -78,6 +79,10 @@ public final class Declarations {
         NullPolicy nullPolicy = NullPolicy.STRICT;
         Volatility volatility = Volatility.IMMUTABLE;
         Input input = Input.TIME_ZONE;
+        boolean random;
+
+        @Nullable
+        String extension;
 
         Declaration(Kind kind, String signature, String description, Object implementation) {
             this.kind = kind;
@@ -119,6 +124,12 @@ public final class Declarations {
         /** States that the result can change with every call, or that the function has side effects. */
         public Declaration volatileResult() {
             return volatileResult(Input.SESSION);
+        }
+
+        /** States that the function only draws random values or reads the actual time, so that jobs can call it. */
+        public Declaration random() {
+            random = true;
+            return volatileResult(Input.LEADER);
         }
 
         /** States that the function is volatile, and reads no more than the given state. */

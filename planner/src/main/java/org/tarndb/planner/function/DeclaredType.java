@@ -2,6 +2,7 @@ package org.tarndb.planner.function;
 
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
@@ -68,17 +69,21 @@ sealed interface DeclaredType {
         }
     }
 
-    static DeclaredType parse(String name) {
+    /** Parses the name of a built-in type, or of one that {@code extension} can use. */
+    static DeclaredType parse(String name, @Nullable AvailableExtension extension) {
         return name.startsWith("any") || name.equals("record")
                 ? Pseudo.valueOf(name.toUpperCase(Locale.ROOT))
-                : new Concrete(sqlType(name));
+                : new Concrete(sqlType(name, extension));
     }
 
-    private static SqlType sqlType(String name) {
+    private static SqlType sqlType(String name, @Nullable AvailableExtension extension) {
         if (name.endsWith("[]")) {
-            return SqlType.array(sqlType(name.substring(0, name.length() - 2)));
+            return SqlType.array(sqlType(name.substring(0, name.length() - 2), extension));
         }
         SqlType type = name.equals("unknown") ? SqlType.UNKNOWN : BuiltinTypes.find(name, List.of());
+        if (type == null && extension != null) {
+            type = extension.type(name);
+        }
         if (type == null) {
             throw new IllegalArgumentException("unknown type \"" + name + "\"");
         }

@@ -63,13 +63,7 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
     default boolean isRandom() {
         return volatility() == Volatility.VOLATILE
                 && switch (sqlName()) {
-                    case "random",
-                            "rand",
-                            "random_normal",
-                            "gen_random_uuid",
-                            "uuidv4",
-                            "uuid_generate_v4",
-                            "random_uuid" -> true;
+                    case "random", "rand", "random_normal", "gen_random_uuid", "uuidv4", "random_uuid" -> true;
                     default -> false;
                 };
     }

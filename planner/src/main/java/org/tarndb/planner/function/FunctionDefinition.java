@@ -92,6 +92,16 @@ public final class FunctionDefinition implements Function {
         return routine;
     }
 
+    /** Returns the name of the extension that declares the function, or null. */
+    public @Nullable String extension() {
+        return declaration.extension;
+    }
+
+    @Override
+    public boolean isRandom() {
+        return declaration.random || Function.super.isRandom();
+    }
+
     /** Returns false for a stored function, whose statements report their own side effects. */
     @Override
     public boolean hasSideEffects() {

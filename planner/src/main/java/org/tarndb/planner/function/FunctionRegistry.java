@@ -14,6 +14,7 @@ import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.function.Declarations.Declaration;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -26,14 +27,31 @@ import org.tarndb.storage.type.TypeKind;
  */
 public final class FunctionRegistry {
     private final List<Index> builtIn;
-    private final Index application = new Index(new ApplicationFunctions());
+    private final Index application;
 
     /** The resolved calls by name and argument types. {@link #isCacheable} bounds their number. */
     private final Map<List<Object>, ResolvedCall> resolved = new ConcurrentHashMap<>();
 
     /** Creates a registry of the application's functions and of built-in libraries, the first with the core operators. */
     public FunctionRegistry(List<FunctionLibrary> libraries) {
-        builtIn = libraries.stream().map(Index::new).toList();
+        this(
+                libraries.stream().map(library -> new Index(library, null)).toList(),
+                new Index(new ApplicationFunctions(), null));
+    }
+
+    private FunctionRegistry(List<Index> builtIn, Index application) {
+        this.builtIn = builtIn;
+        this.application = application;
+    }
+
+    /** Returns a registry with the functions of some extensions, which follow these functions or replace them. */
+    public FunctionRegistry with(List<AvailableExtension> extensions, boolean keepsOwn) {
+        if (keepsOwn && extensions.isEmpty()) {
+            return this;
+        }
+        List<Index> indexes = new ArrayList<>(keepsOwn ? builtIn : List.of());
+        extensions.forEach(extension -> indexes.add(extension.functions));
+        return new FunctionRegistry(indexes, keepsOwn ? application : new Index(declarations -> {}, null));
     }
 
     /**
@@ -61,6 +79,7 @@ public final class FunctionRegistry {
         for (SqlType type : types) {
             TypeKind kind = type.kind();
             if (kind == TypeKind.ENUM
+                    || kind == TypeKind.EXTENSION
                     || kind == TypeKind.ARRAY
                     || kind == TypeKind.ROW
                     || !type.equals(type.unconstrained())) {
@@ -158,17 +177,7 @@ public final class FunctionRegistry {
     /** Describes all overloads other than operators. */
     public List<FunctionInfo> describe() {
         return Stream.concat(builtIn.stream(), Stream.of(application))
-                .flatMap(index -> Declarations.of(index.library).stream())
-                .flatMap(declaration -> Signature.parseAll(declaration.signature).stream()
-                        .filter(signature -> !Signature.isOperator(signature.name()))
-                        .map(signature -> new FunctionInfo(
-                                Catalog.PG_CATALOG,
-                                signature.name(),
-                                declaration.description,
-                                false,
-                                describe(signature.parameters()),
-                                describe(signature.results()),
-                                declaration.kind == FunctionDefinition.Kind.SET_RETURNING)))
+                .flatMap(index -> index.describe(Catalog.PG_CATALOG))
                 .toList();
     }
 
@@ -207,13 +216,30 @@ public final class FunctionRegistry {
     }
 
     /** The overloads of one library. */
-    private static final class Index {
+    static final class Index {
         private final FunctionLibrary library;
+        private final @Nullable AvailableExtension extension;
 
         private final AtomicReference<@Nullable Map<String, List<FunctionDefinition>>> byName = new AtomicReference<>();
 
-        Index(FunctionLibrary library) {
+        Index(FunctionLibrary library, @Nullable AvailableExtension extension) {
             this.library = library;
+            this.extension = extension;
+        }
+
+        Stream<FunctionInfo> describe(String schema) {
+            return Declarations.of(library).stream()
+                    .flatMap(declaration -> Signature.parseAll(declaration.signature, extension).stream()
+                            .filter(signature -> !Signature.isOperator(signature.name())
+                                    && (extension == null || !signature.name().startsWith("[")))
+                            .map(signature -> new FunctionInfo(
+                                    schema,
+                                    signature.name(),
+                                    declaration.description,
+                                    false,
+                                    FunctionRegistry.describe(signature.parameters()),
+                                    FunctionRegistry.describe(signature.results()),
+                                    declaration.kind == FunctionDefinition.Kind.SET_RETURNING)));
         }
 
         List<FunctionDefinition> find(String name) {
@@ -231,12 +257,22 @@ public final class FunctionRegistry {
         private Map<String, List<FunctionDefinition>> load() {
             Map<String, List<FunctionDefinition>> loaded = new HashMap<>();
             for (Declaration declaration : Declarations.of(library)) {
-                for (Signature signature : Signature.parseAll(declaration.signature)) {
+                declaration.extension = extension == null ? null : extension.name();
+                for (Signature signature : parse(declaration)) {
                     loaded.computeIfAbsent(signature.name(), name -> new ArrayList<>())
                             .add(new FunctionDefinition(signature, declaration));
                 }
             }
             return loaded;
+        }
+
+        private List<Signature> parse(Declaration declaration) {
+            try {
+                return Signature.parseAll(declaration.signature, extension);
+            } catch (IllegalArgumentException e) {
+                throw new TarnException(
+                        ErrorCode.EXTERNAL_ROUTINE_FAILED, "could not load functions: " + e.getMessage(), e);
+            }
         }
     }
 }

@@ -15,6 +15,7 @@ import org.tarndb.planner.function.DeclaredType.Pseudo;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -253,6 +254,10 @@ final class OverloadResolver {
      */
     private List<SqlType> comparedTypes() {
         SqlType common = Coercions.findCommonType(types);
+        if (count(i -> ExtensionType.isString(types.get(i))) == 1
+                && count(i -> types.get(i).kind().isCharacter()) == 1) {
+            common = SqlType.TEXT;
+        }
         if (common == null
                 && count(i -> Coercions.isAllowed(types.get(i), SqlType.INTERVAL, Coercions.Context.IMPLICIT)) == 2) {
             return List.of(SqlType.INTERVAL, SqlType.INTERVAL);
@@ -272,6 +277,9 @@ final class OverloadResolver {
         }
         if (count(i -> types.get(i).kind().isNamedOid()) == 1 && count(this::isUnknown) == 0) {
             return List.of(SqlType.BIGINT, SqlType.BIGINT);
+        }
+        if (count(i -> types.get(i).kind() == TypeKind.EXTENSION) > 0) {
+            return List.of(common.unconstrained(), common.unconstrained()); // A string type has its own order.
         }
         boolean nested = common.kind() == TypeKind.ARRAY || common.kind() == TypeKind.ROW;
         List<SqlType> targets = new ArrayList<>();

@@ -72,7 +72,7 @@ public final class RoutineMatch {
         Map<List<DeclaredType>, List<RoutineMatch>> visible = new LinkedHashMap<>();
         for (List<RoutineDef> routines : path) {
             Stream<@Nullable RoutineMatch> matches = routines == null
-                    ? registry.overloads(call.name).stream()
+                    ? registry.overloads(call.name.substring(call.name.lastIndexOf('.') + 1)).stream()
                             .filter(overload -> !call.variadic && !call.procedure)
                             .map(overload -> match(null, overload.signature(), call))
                     : routines.stream().map(routine -> match(routine, signatureOf(routine, call), call));

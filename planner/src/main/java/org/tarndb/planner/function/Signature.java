@@ -20,7 +20,7 @@ record Signature(String name, List<Parameter> parameters, int required, boolean 
             @Nullable String defaultText) {}
 
     /** Parses a declaration into one signature for each alternative, alias and value of {@code T}. */
-    static List<Signature> parseAll(String text) {
+    static List<Signature> parseAll(String text, @Nullable AvailableExtension extension) {
         List<Signature> signatures = new ArrayList<>();
         for (String alternative : split(text, ";")) {
             int open = alternative.indexOf('(');
@@ -32,33 +32,39 @@ record Signature(String name, List<Parameter> parameters, int required, boolean 
             List<String> resultAndTypes = split(alternative.substring(close + ") -> ".length()), " for ");
             for (String type : resultAndTypes.size() > 1 ? split(resultAndTypes.get(1), ",") : List.of("T")) {
                 for (String name : split(alternative.substring(0, open), " ")) {
-                    signatures.add(parse(name, parameters, resultAndTypes.get(0), type));
+                    signatures.add(parse(name, parameters, resultAndTypes.get(0), type, extension));
                 }
             }
         }
         return signatures;
     }
 
-    private static Signature parse(String name, String parameterList, String result, String typeArgument) {
+    private static Signature parse(
+            String name,
+            String parameterList,
+            String result,
+            String typeArgument,
+            @Nullable AvailableExtension extension) {
         List<Parameter> parameters = new ArrayList<>();
         int required = 0;
         boolean optional = false;
         for (String item : split(parameterList.replace("[,", ",["), ",")) {
             optional |= item.startsWith("[") || item.contains("=");
             required += optional ? 0 : 1;
-            parameters.add(parameter(parameters.size(), item, typeArgument));
+            parameters.add(parameter(parameters.size(), item, typeArgument, extension));
         }
         String columns = result.startsWith("table(")
                 ? result.substring("table(".length(), result.length() - 1)
                 : result.replace("setof ", "");
         List<Parameter> results = new ArrayList<>();
         for (String column : split(columns, ",")) {
-            results.add(parameter(results.size(), column, typeArgument));
+            results.add(parameter(results.size(), column, typeArgument, extension));
         }
         return new Signature(name, parameters, required, parameterList.contains("..."), results);
     }
 
-    private static Parameter parameter(int position, String text, String typeArgument) {
+    private static Parameter parameter(
+            int position, String text, String typeArgument, @Nullable AvailableExtension extension) {
         List<String> sides = split(text, "=");
         List<String> words =
                 split(sides.get(0).replace("...", "").replace("[", "").replace("]", ""), " ");
@@ -66,7 +72,7 @@ record Signature(String name, List<Parameter> parameters, int required, boolean 
         return new Parameter(
                 position,
                 words.size() > 1 ? words.get(0) : null,
-                DeclaredType.parse(sides.get(0).contains("[]") ? type.concat("[]") : type),
+                DeclaredType.parse(sides.get(0).contains("[]") ? type.concat("[]") : type, extension),
                 sides.size() > 1 ? sides.get(1).replace("'", "") : null);
     }
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -17,6 +18,7 @@ import org.tarndb.storage.type.TypeKind;
  * <p>A plan converts each parameter to an inferred type, which must not change the result. For example, 5.5 must not be
  * rounded before it is compared with an INTEGER column. Strings and untyped NULLs fit any type, like untyped literals.
  * Where a string could be a text array or its element, as in {@code tags || ?}, it is the element, as with pgjdbc.
+ * Likewise, a string keeps its type beside the string type of an extension.
  */
 public final class ParameterTyping {
     private static final Set<ErrorCode> TYPE_ERRORS = EnumSet.of(
@@ -78,9 +80,12 @@ public final class ParameterTyping {
         TypeKind from = actual.kind();
         TypeKind to = expected.kind();
         if (from == to) {
-            return to != TypeKind.ARRAY || fits(actual.element(), expected.element());
+            return to == TypeKind.ARRAY
+                    ? fits(actual.element(), expected.element())
+                    : to != TypeKind.EXTENSION || actual.equals(expected);
         }
         return (from.isCharacter()
+                        && !ExtensionType.isString(expected)
                         && !(to == TypeKind.ARRAY && expected.element().kind().isCharacter()))
                 || from == TypeKind.UNKNOWN
                 || (from.isInteger() && to.isInteger() && from.compareTo(to) < 0);

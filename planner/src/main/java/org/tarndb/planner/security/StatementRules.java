@@ -50,6 +50,9 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
                 || type == ObjectType.ROUTINE) {
             return Stream.ofNullable(Routines.find(names, type, name));
         }
+        if (type == ObjectType.EXTENSION) {
+            return Stream.ofNullable(names.catalog().extension(name.last().text()));
+        }
         if (type != ObjectType.INDEX && names.find(name) != null) {
             return find(name);
         }

@@ -32,6 +32,7 @@ import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.constraint.SessionRowEvaluator;
 import org.tarndb.planner.exec.ResultBuffer;
+import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
@@ -485,7 +486,12 @@ public final class DefaultSession implements Session {
         Stream<FunctionInfo> stored = catalog.objects(RoutineDef.class).stream()
                 .filter(routine -> searchPath().canAccess(routine.name().schema()))
                 .map(routine -> FunctionInfo.of(routine, catalog));
-        return Stream.concat(BuiltinFunctions.REGISTRY.describe().stream(), stored)
+        return Stream.of(
+                        BuiltinFunctions.REGISTRY.describe().stream(),
+                        catalog.extensions().stream()
+                                .flatMap(extension -> AvailableExtension.describe(extension).stream()),
+                        stored)
+                .flatMap(functions -> functions)
                 .toList();
     }
 

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.parser.error.Suggestions;
+import org.tarndb.planner.function.AvailableExtension;
+import org.tarndb.planner.function.Extension;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.function.search.Configuration;
@@ -372,7 +374,8 @@ final class SessionSettings {
     @Nullable
     String get(String name) {
         Parameter parameter = parameters.get(name);
-        return parameter == null ? null : parameter.getter.get();
+        Extension.Setting added = parameter == null && name.contains(".") ? AvailableExtension.setting(name) : null;
+        return parameter != null ? parameter.getter.get() : added == null ? null : added.defaultValue();
     }
 
     /** Sets a parameter regardless of the transaction. A null value restores the default. */
@@ -559,7 +562,7 @@ final class SessionSettings {
         version++;
         snapshot = null;
         if (name.contains(".") && !parameters.containsKey(name) && parameters.size() < MAX_CUSTOM_PARAMETERS) {
-            defineStored(name, "", ".*");
+            defineCustom(name);
         }
         Parameter parameter = parameters.get(name);
         if (parameter == null) {
@@ -567,6 +570,22 @@ final class SessionSettings {
                     .withHint(Suggestions.didYouMean(name, parameters.keySet()));
         }
         return parameter;
+    }
+
+    /** Defines a parameter with a prefix, which accepts any value unless it belongs to an extension. */
+    private void defineCustom(String name) {
+        Extension.Setting added = AvailableExtension.setting(name);
+        if (added == null) {
+            defineStored(name, "", ".*");
+            return;
+        }
+        define(name, added.defaultValue(), () -> storedValues.getOrDefault(name, added.defaultValue()), text -> {
+            try {
+                storedValues.put(name, added.parser().apply(text));
+            } catch (IllegalArgumentException e) {
+                throw invalidValue(name, text).withDetail(e.getMessage());
+            }
+        });
     }
 
     private void setSlowStatementThreshold(String text) {

@@ -88,6 +88,7 @@ import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.parser.ast.statement.UpdateExtension;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.planner.command.CommandPlanner;
 import org.tarndb.planner.command.LockTablesPlan;
@@ -99,6 +100,7 @@ import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.DdlContext;
 import org.tarndb.planner.command.ddl.DdlPlanner;
 import org.tarndb.planner.command.ddl.DomainHandler;
+import org.tarndb.planner.command.ddl.ExtensionHandler;
 import org.tarndb.planner.command.ddl.GrantExecutor;
 import org.tarndb.planner.command.ddl.ObjectCommands;
 import org.tarndb.planner.command.ddl.OwnerCommands;
@@ -270,7 +272,12 @@ final class StatementTable {
                 "ALTER TYPE",
                 owner(ObjectType.TYPE, RenameEnumValue::name),
                 (planner, node) -> TypeHandler.planRename(node, planner.queriesAtExecution()));
-        define(CreateExtension.class, "CREATE EXTENSION", ANY_USER, plan(DdlPlanner::createExtension));
+        define(CreateExtension.class, "CREATE EXTENSION", CHECKED_WHEN_RUN, ddl(ExtensionHandler::create));
+        define(
+                UpdateExtension.class,
+                "ALTER EXTENSION",
+                owner(ObjectType.EXTENSION, UpdateExtension::name),
+                ddl(ExtensionHandler::update));
         define(Rename.class, node -> "ALTER " + node.type(), StatementRules::rename, ddl(ObjectCommands::rename));
         define(
                 AlterOwner.class,

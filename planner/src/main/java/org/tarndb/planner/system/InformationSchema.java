@@ -41,6 +41,7 @@ import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.CompositeDef;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.Database;
@@ -377,7 +378,11 @@ public final class InformationSchema {
         return new ObjectName(
                 row != null
                         ? row.schema()
-                        : base.kind() == TypeKind.ENUM ? base.enumDef().schema() : Catalog.PG_CATALOG,
+                        : base.kind() == TypeKind.ENUM
+                                ? base.enumDef().schema()
+                                : base instanceof ExtensionType added
+                                        ? added.name().schema()
+                                        : Catalog.PG_CATALOG,
                 column.type().shortName());
     }
 

@@ -31,7 +31,6 @@ final class PgCatalog {
             pg_auth_members: oid oid, roleid oid, member oid, grantor oid, admin_option bool, inherit_option bool,
                 set_option bool;
             pg_default_acl: oid oid, defaclrole oid, defaclnamespace oid, defaclobjtype text, defaclacl text[];
-            pg_extension: oid oid, extname name, extowner oid, extnamespace oid, extrelocatable bool, extversion text;
             pg_foreign_table: ftrelid oid, ftserver oid, ftoptions text[];
             pg_inherits: inhrelid oid, inhparent oid, inhseqno int4, inhdetachpending bool;
             pg_partitioned_table: partrelid oid, partstrat text, partnatts int2, partdefid oid, partattrs int2vector;
@@ -71,6 +70,7 @@ final class PgCatalog {
                         PgRelationViews.all(),
                         PgConstraintViews.all(),
                         RoutineViews.inPgCatalog(),
+                        ExtensionViews.all(),
                         PgTypeViews.all())
                 .flatMap(List::stream)
                 .map(ViewBuilder::build)

@@ -5,6 +5,7 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.catalog.PgNames;
@@ -12,9 +13,11 @@ import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgObjects.Location;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgType;
+import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -191,6 +194,14 @@ final class PgConstraintViews {
         if (type != null && type.arrayOid() != 0) {
             edges.add(new Edge(
                     new Location(PgObjects.PG_TYPE_OID, type.arrayOid(), 0), element, Dependency.Type.INTERNAL));
+        }
+        if (object instanceof ExtensionDef extension) {
+            Stream.concat(
+                            PgObjects.typesOf(extension).stream()
+                                    .map(member -> new Location(PgObjects.PG_TYPE_OID, member.oid(), 0)),
+                            PgFunctions.of(extension).keySet().stream()
+                                    .map(oid -> new Location(PgObjects.PG_PROC_OID, oid, 0)))
+                    .forEach(member -> edges.add(new Edge(member, own, Dependency.Type.EXTENSION)));
         }
         if (object.hasRowType()) {
             Location relation = new Location(PgObjects.PG_CLASS_OID, TypeOids.ofObject(object.id()), 0);

@@ -14,6 +14,7 @@ import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
@@ -57,7 +58,9 @@ final class PgTypeViews {
                         "typcategory text",
                         t -> t.type().compositeDef() != null
                                 ? 'C'
-                                : t.type().kind().category())
+                                : ExtensionType.isString(t.type())
+                                        ? 'S'
+                                        : t.type().kind().category())
                 .constants("typisdefined bool=t")
                 .column("typdelim text", t -> ',')
                 .column("typrelid oid", t -> t.isComposite() ? TypeOids.ofObject(TypeOids.objectIdOf(t.oid())) : 0)
@@ -103,7 +106,9 @@ final class PgTypeViews {
         if (Collation.of(type) == Collation.C) {
             return C_COLLATION.oid();
         }
-        return type.baseType().kind().isCharacter() ? DEFAULT_COLLATION.oid() : 0;
+        return type.baseType().kind().isCharacter() || ExtensionType.isString(type.baseType())
+                ? DEFAULT_COLLATION.oid()
+                : 0;
     }
 
     private static ViewBuilder<?> ranges() {

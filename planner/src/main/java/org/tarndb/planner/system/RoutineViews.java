@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgExpressions;
-import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.FunctionDefinition;
@@ -90,7 +89,11 @@ final class RoutineViews {
         return view(
                         "pg_proc",
                         scan -> Stream.concat(
-                                PgFunctions.byOid().entrySet().stream()
+                                Stream.concat(
+                                                Stream.of(PgFunctions.byOid()),
+                                                scan.catalog().extensions().stream()
+                                                        .map(PgFunctions::of))
+                                        .flatMap(functions -> functions.entrySet().stream())
                                         .map(entry -> new Proc(entry.getKey(), entry.getValue(), null)),
                                 scan.selected(RoutineDef.class).map(routine -> new Proc(oid(routine), null, routine))))
                 .column("oid oid", Proc::oid)
@@ -98,7 +101,9 @@ final class RoutineViews {
                 .column(
                         "pronamespace oid",
                         (p, scan) -> p.stored == null
-                                ? Long.valueOf(PgObjects.PG_CATALOG_OID)
+                                ? scan.objects()
+                                        .schemas()
+                                        .get(Objects.requireNonNull(p.builtIn).schema())
                                 : scan.schemaOid(p.stored.name()))
                 .column("proowner oid", (p, scan) -> scan.ownerOid(p.stored))
                 .column("prolang oid", stored(routine -> LANGUAGES.get(routine.language()), LANGUAGES.get("internal")))

@@ -130,7 +130,7 @@ class FunctionContractTest {
             for (Declaration declaration : Declarations.of(library)) {
                 if (declaration.kind == FunctionDefinition.Kind.SCALAR
                         && declaration.volatility != Volatility.VOLATILE) {
-                    Signature.parseAll(declaration.signature).stream()
+                    Signature.parseAll(declaration.signature, null).stream()
                             .filter(signature -> declaration.volatility == Volatility.IMMUTABLE
                                     || signature.parameters().size() > 1)
                             .forEach(signatures::add);

@@ -65,7 +65,6 @@ class PrivilegeRulesTest {
             SHOW ALL
             SHOW TABLES
             ANALYZE t
-            CREATE EXTENSION pgcrypto
             ALTER USER eve PASSWORD 'new'
             SELECT * FROM pg_class
             """;
@@ -109,6 +108,9 @@ class PrivilegeRulesTest {
             CREATE TYPE n AS (a int)
             ALTER TYPE pair ADD ATTRIBUTE b int
             CREATE SCHEMA n
+            CREATE EXTENSION pgcrypto
+            ALTER EXTENSION citext UPDATE
+            DROP EXTENSION citext
             CREATE FUNCTION n() RETURNS int RETURN 1
             ALTER PROCEDURE p SECURITY DEFINER
             DROP ROUTINE p
@@ -176,7 +178,7 @@ class PrivilegeRulesTest {
                 CREATE TABLE t (id int PRIMARY KEY, secret text); INSERT INTO t VALUES (1, 'x');
                 CREATE UNIQUE INDEX i ON t (secret); CREATE DOMAIN d AS int; CREATE TYPE pair AS (a int);
                 CREATE PROCEDURE p() BEGIN ATOMIC END; REVOKE ALL ON PROCEDURE p FROM PUBLIC;
-                CREATE VIEW v AS SELECT id FROM t""");
+                CREATE VIEW v AS SELECT id FROM t; CREATE EXTENSION citext""");
         eve.logIn("eve");
     }
 

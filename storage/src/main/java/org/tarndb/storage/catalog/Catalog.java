@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.StoredAs;
+import org.tarndb.storage.type.ExtensionType;
 
 /**
  * The schema objects of one database version.
@@ -142,7 +143,7 @@ public final class Catalog {
         return graph.object(id);
     }
 
-    /** Returns the table, view, sequence or type with a name, or null. */
+    /** Returns the table, view, sequence or type with a name, the extension that has such a type, or null. */
     public @Nullable SchemaObject object(ObjectName name) {
         List<ObjectAddress> found = find(Namespace.RELATION, name);
         return found.isEmpty() || found.get(0).kind().isPart()
@@ -165,6 +166,23 @@ public final class Catalog {
                         .toList();
     }
 
+    /** Returns the installed extensions. */
+    public List<ExtensionDef> extensions() {
+        List<ObjectAddress> found = find(Namespace.EXTENSION, ExtensionDef.ALL);
+        return found.isEmpty()
+                ? List.of()
+                : found.stream()
+                        .map(address -> (ExtensionDef) containerOf(address))
+                        .toList();
+    }
+
+    public @Nullable ExtensionDef extension(String name) {
+        return object(ExtensionType.idOf(name)) instanceof ExtensionDef found
+                        && found.name().name().equals(name)
+                ? found
+                : null;
+    }
+
     /** Returns the objects of all schemas that have a name or a part with that name, in creation order. */
     public List<SchemaObject> objectsWithName(String name) {
         SortedMap<Long, SchemaObject> found = new TreeMap<>();
@@ -174,6 +192,9 @@ public final class Catalog {
                         .forEach(address -> found.put(address.id(), containerOf(address)));
             }
         }
+        extensions().stream()
+                .filter(extension -> namesOf(extension).contains(name))
+                .forEach(extension -> found.put(extension.id(), extension)); // They may be in pg_catalog.
         return List.copyOf(found.values());
     }
 
@@ -428,9 +449,10 @@ public final class Catalog {
      */
     public Catalog withObject(SchemaObject object) {
         Catalog changed = with(object.id(), object.withTypes(column -> column.refresh(this)));
-        for (SchemaObject user : object.kind() == ObjectKind.TYPE || object.hasRowType()
-                ? usersOf(ObjectAddress.of(object))
-                : List.<SchemaObject>of()) {
+        for (SchemaObject user :
+                object.kind() == ObjectKind.TYPE || object instanceof ExtensionDef || object.hasRowType()
+                        ? usersOf(ObjectAddress.of(object))
+                        : List.<SchemaObject>of()) {
             // A domain may name its own users in a default or check, but it cannot embed them.
             SchemaObject current = changed.containerOf(ObjectAddress.of(user));
             Catalog types = changed;

@@ -81,8 +81,7 @@ final class ComputedKey {
 
     private static OperatorClass operatorClass(IndexDef index, int part, SqlType type) {
         try {
-            return CompilerHolder.COMPILER.operatorClass(
-                    index.shape().method(), index.columns().get(part).operatorClass(), type);
+            return CompilerHolder.COMPILER.operatorClass(index.shape(), part, type);
         } catch (TarnException e) {
             // Recovery reports this code as a missing library rather than as a damaged journal.
             throw e.code() == ErrorCode.UNDEFINED_OBJECT ? e.wrap(ErrorCode.UNDEFINED_FUNCTION, e.primaryMessage()) : e;

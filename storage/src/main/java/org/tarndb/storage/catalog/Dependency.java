@@ -9,6 +9,8 @@ public record Dependency(ObjectAddress dependent, ObjectAddress referenced, Type
         /** The dependent object is dropped too, even without CASCADE. */
         AUTOMATIC,
         /** Like {@link #AUTOMATIC}, but the dependent object cannot be dropped by itself. */
-        INTERNAL
+        INTERNAL,
+        /** The membership of a type or function in an extension. Only {@code pg_depend} has such edges. */
+        EXTENSION
     }
 }

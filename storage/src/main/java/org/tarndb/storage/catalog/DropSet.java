@@ -121,7 +121,7 @@ public final class DropSet {
     private String describe(ObjectAddress address) {
         String name = catalog.nameOf(address);
         return switch (address.kind()) {
-            case SCHEMA, DATABASE -> address.describe(catalog);
+            case SCHEMA, DATABASE, EXTENSION -> address.describe(catalog);
             case FUNCTION, PROCEDURE -> catalog.containerOf(address).describe();
             case COLUMN ->
                 "column " + name + " of "

@@ -9,6 +9,8 @@ public enum Namespace {
     RELATION,
     /** Functions and procedures. A name and its input types are unique in their schema. */
     ROUTINE,
+    /** Extensions. A name is unique in the database. */
+    EXTENSION,
     /** Triggers. A name is unique in its table or view. */
     TRIGGER,
     /** Constraints. A name is unique in the object that contains it. */

@@ -21,6 +21,7 @@ public enum ObjectKind {
     TYPE(Level.SCHEMA, List.of()),
     FUNCTION(Level.SCHEMA, List.of(Privilege.EXECUTE)),
     PROCEDURE(Level.SCHEMA, List.of(Privilege.EXECUTE)),
+    EXTENSION(Level.SCHEMA, List.of()),
     INDEX(Level.PART, List.of()),
     COLUMN(Level.PART, List.of()),
     CONSTRAINT(Level.PART, List.of()),

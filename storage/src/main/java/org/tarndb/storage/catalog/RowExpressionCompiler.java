@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.SqlType;
 
@@ -44,10 +43,9 @@ public interface RowExpressionCompiler {
     /**
      * Returns the operator class of a column of an inverted index.
      *
-     * @param name the name of the class, or null for the default
      * @throws TarnException UNDEFINED_OBJECT if the class is not on the class path
      */
-    default OperatorClass operatorClass(IndexMethod method, @Nullable String name, SqlType type) {
+    default OperatorClass operatorClass(IndexShape shape, int part, SqlType type) {
         throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot load operator classes")
                 .withHint("Add tarn-planner to the class path.");
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.EnumDef;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -37,6 +38,9 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
     /** Returns the address of the object that defines a type or its element type, or nothing for a built-in type. */
     public static List<ObjectAddress> addressesOf(SqlType type) {
         SqlType base = type.baseType();
+        if (base instanceof ExtensionType added) {
+            return List.of(ExtensionDef.address(added.name().extension()));
+        }
         CompositeDef row = base.compositeDef();
         if (row != null) {
             return List.of(ObjectAddress.of(ObjectKind.valueOf(row.kind()), row.id(), 0));
@@ -46,14 +50,18 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
                 : List.of();
     }
 
-    /** Returns a catalog's version of an enum, a named row type or an array of one. Returns a current type itself. */
+    /** Returns a catalog's version of a user-defined type or an array of one. Returns a current type itself. */
     public static SqlType refresh(SqlType type, Catalog catalog) {
         List<ObjectAddress> used = addressesOf(type);
         SchemaObject found = used.isEmpty() ? null : catalog.object(used.get(0).id());
         if (found == null) {
             return type;
         }
-        SqlType current = found instanceof TypeDef definition ? definition.type() : found.rowType();
+        SqlType current = found instanceof TypeDef definition
+                ? definition.type()
+                : found instanceof ExtensionDef extension
+                        ? extension.type(type.baseType().shortName())
+                        : found.rowType();
         if (current.version().equals(type.baseType().version())) {
             return type;
         }

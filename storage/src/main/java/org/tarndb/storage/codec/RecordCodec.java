@@ -22,6 +22,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ImplementedBy;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
@@ -266,6 +268,9 @@ public final class RecordCodec {
         try {
             return factory.get();
         } catch (RuntimeException e) {
+            if (e instanceof TarnException missing && missing.code() == ErrorCode.FILE_FORMAT_UNKNOWN) {
+                throw e;
+            }
             throw in.corruptionError("invalid " + type.getSimpleName() + ": " + e.getMessage());
         }
     }

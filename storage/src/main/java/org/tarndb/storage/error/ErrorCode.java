@@ -94,6 +94,7 @@ public enum ErrorCode {
     RESTRICT_VIOLATION(1207, "23001", false),
     TRIGGERED_DATA_CHANGE(1208, "27000", false),
     TRIGGER_PROTOCOL_VIOLATED(1209, "39P01", false),
+    EXTERNAL_ROUTINE_INVOCATION(1219, "39000", false),
     CHECK_OPTION_VIOLATION(1220, "44000", false),
     /** A value was supplied for a generated column or for an identity column that is GENERATED ALWAYS. */
     GENERATED_ALWAYS(1250, "428C9", false),

@@ -17,7 +17,10 @@ public final class Casts {
 
     /** Returns whether values of one type can be converted to another. */
     public static boolean exists(SqlType from, SqlType to) {
-        return isText(from) || to.canConvert(from) || unwrapsJson(from, to);
+        return isText(from)
+                || to.canConvert(from)
+                || unwrapsJson(from, to)
+                || ExtensionType.declaredCast(from, to) != null;
     }
 
     /** Returns whether a cast leaves the internal form of every value unchanged. */
@@ -82,6 +85,10 @@ public final class Casts {
 
     /** Converts a value without applying the target's modifiers. */
     static @Nullable Object convert(Object value, SqlType from, SqlType to, ZoneId zone) {
+        DataType.Cast declared = ExtensionType.declaredCast(from, to);
+        if (declared != null) {
+            return ExtensionType.apply(declared, value);
+        }
         if (to.canConvert(from)) {
             return to.convert(value, from, zone);
         }
@@ -95,7 +102,7 @@ public final class Casts {
     }
 
     private static boolean isText(SqlType type) {
-        return type.kind().isCharacter() || type.kind() == TypeKind.UNKNOWN;
+        return type.kind().isCharacter() || type.kind() == TypeKind.UNKNOWN || ExtensionType.isString(type);
     }
 
     private static boolean unwrapsJson(SqlType from, SqlType to) {

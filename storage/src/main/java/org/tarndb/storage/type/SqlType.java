@@ -87,7 +87,8 @@ public abstract class SqlType {
             @Stored(value = 4, nullable = true) @Nullable SqlType element,
             @Stored(value = 5, nullable = true) @Nullable EnumDef enumDef,
             @Stored(6) boolean vector,
-            @Stored(value = 7, nullable = true) @Nullable CompositeDef compositeDef)
+            @Stored(value = 7, nullable = true) @Nullable CompositeDef compositeDef,
+            @Stored(value = 8, nullable = true) ExtensionType.@Nullable Name extension)
             implements Supplier<SqlType> {
         StoredType(SqlType type) {
             this(
@@ -97,13 +98,17 @@ public abstract class SqlType {
                     type.kind == TypeKind.ARRAY ? type.element() : null,
                     type.kind == TypeKind.ENUM ? type.enumDef() : null,
                     type.equals(INT2VECTOR),
-                    type.compositeDef());
+                    type.compositeDef(),
+                    type instanceof ExtensionType added ? added.name() : null);
         }
 
         @Override
         public SqlType get() {
             if (element != null) {
                 return vector ? ArrayType.vector(element) : array(element);
+            }
+            if (extension != null) {
+                return ExtensionType.of(extension);
             }
             if (compositeDef != null) {
                 return composite(compositeDef);
@@ -137,7 +142,7 @@ public abstract class SqlType {
     /**
      * Returns a built-in scalar type.
      *
-     * @throws IllegalArgumentException if a modifier is out of range, or the kind is ENUM, ARRAY or ROW
+     * @throws IllegalArgumentException if a modifier is out of range, or the kind is not built in
      */
     public static SqlType of(TypeKind kind, int precision, int scale) {
         return switch (kind) {
@@ -173,7 +178,8 @@ public abstract class SqlType {
             case TSVECTOR -> new TsVectorType();
             case TSQUERY -> new TsQueryType();
             case REGCONFIG -> new RegconfigType();
-            case ENUM, ARRAY, ROW -> throw new IllegalArgumentException(kind + " is not a built-in scalar type");
+            case ENUM, EXTENSION, ARRAY, ROW ->
+                throw new IllegalArgumentException(kind + " is not a built-in scalar type");
         };
     }
 

@@ -81,6 +81,8 @@ public enum TypeKind {
     REGCONFIG("regconfig", "regconfig", OBJECT, 'N', 3734, 3735, 4),
     /** {@code Long}: one of the {@link EnumDef#keys()}. */
     ENUM("USER-DEFINED", "anyenum", LONG, 'E', 0, 0, 4),
+    /** The {@linkplain DataType#javaClass class} that the type's extension defines. */
+    EXTENSION("USER-DEFINED", "anyelement", OBJECT, 'U', 0, 0, -1),
     /** {@code List} of nullable elements, which is never modified. */
     ARRAY("ARRAY", "anyarray", OBJECT, 'A', 0, 0, -1),
     /** {@code List} of nullable field values, which is never modified. A column needs a named row type. */

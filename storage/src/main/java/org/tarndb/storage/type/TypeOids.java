@@ -97,6 +97,9 @@ public final class TypeOids {
         if (base.kind() == TypeKind.ENUM) {
             return (int) ofObject(base.enumDef().id()) + (array ? 1 : 0);
         }
+        if (base instanceof ExtensionType added) {
+            return (int) ofObject(added.id()) + (array ? 1 : 0);
+        }
         CompositeDef composite = base.compositeDef();
         if (composite != null) {
             return (int) ofRowType(composite.id()) + (array ? 1 : 0);
@@ -115,7 +118,7 @@ public final class TypeOids {
 
     /** Returns the type of a parameter that a client declares with an OID, or null if the type must be inferred. */
     public static @Nullable SqlType builtin(int oid) {
-        return BY_OID.get(oid);
+        return oid < FIRST_USER_OID ? BY_OID.get(oid) : ExtensionType.withOid(oid);
     }
 
     /** Returns {@code pg_type.typlen}. */

@@ -130,7 +130,8 @@ public sealed interface CatalogChange {
     record PutObject(@Stored(1) SchemaObject object) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            if (!catalog.schemas().contains(object.name().schema())) {
+            if (!catalog.schemas().contains(object.name().schema())
+                    && !Catalog.isSystemSchema(object.name().schema())) {
                 throw new TarnException(
                         ErrorCode.SCHEMA_CHANGED, "the schema of " + object.describe() + " has been dropped");
             }

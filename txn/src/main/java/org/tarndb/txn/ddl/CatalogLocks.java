@@ -34,6 +34,10 @@ public final class CatalogLocks {
         return LockKey.name(NAMES, name.toString());
     }
 
+    public static LockKey ofExtension(String name) {
+        return LockKey.name(DEFINITIONS, "extension \"" + name + "\"");
+    }
+
     public static LockKey ofUserName(String name) {
         return LockKey.name(USERS, name);
     }

@@ -9,6 +9,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -86,7 +87,11 @@ abstract class Registration {
         if (current.layout().schemaId() != plannedTable.layout().schemaId()
                 || !current.name().equals(plannedTable.name())
                 || !expressionObjects().stream()
-                        .allMatch(type -> type.equals(tip.catalog().object(type.id())))) {
+                        .allMatch(type -> type.equals(tip.catalog().object(type.id())))
+                || (target() instanceof JobTarget.Index built
+                        && built.index().shape().uses().stream()
+                                .anyMatch(used -> used.kind() == ObjectKind.EXTENSION
+                                        && !tip.catalog().contains(used)))) {
             throw schemaChanged();
         }
         List<CatalogChange> changes = changes(tip.catalog(), current);

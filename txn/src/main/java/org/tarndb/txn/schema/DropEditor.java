@@ -66,7 +66,11 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
             statement.lock(CatalogLocks.ofPublication(address.name()), LockMode.EXCLUSIVE);
         } else if (object != null && !address.kind().isPart()) {
             schema.lock(object);
-            statement.lock(CatalogLocks.ofName(object.name()), LockMode.EXCLUSIVE);
+            statement.lock(
+                    object.kind() == ObjectKind.EXTENSION
+                            ? CatalogLocks.ofExtension(object.name().name())
+                            : CatalogLocks.ofName(object.name()),
+                    LockMode.EXCLUSIVE);
         } else if (object != null && address.kind() == ObjectKind.INDEX) {
             statement.lockDependents(object.id(), LockMode.SHARE);
             statement.lock(LockKey.table(object.id()), LockMode.ROW_EXCLUSIVE);

@@ -16,6 +16,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.DropSet;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -293,6 +294,29 @@ public final class SchemaEditor {
             reserveName(object);
         }
         putObject(object);
+    }
+
+    /** Locks the name of an extension, waiting for a transaction that creates or drops it. Returns whether it is free. */
+    public boolean tryReserveExtension(String name) {
+        statement.lock(CatalogLocks.ofExtension(name), LockMode.EXCLUSIVE);
+        return statement.catalog(candidate -> candidate.extension(name) == null).extension(name) == null;
+    }
+
+    /** Creates, moves or updates an extension whose name or definition is locked, and reserves the names of its types. */
+    public void putExtension(ExtensionDef extension) {
+        String schema = extension.name().schema();
+        if (!schema.equals(Catalog.PG_CATALOG)) {
+            tryReserveName(extension.name()); // Locks the schema.
+            for (String type : extension.types()) {
+                ObjectName name = new ObjectName(schema, type);
+                if (!tryReserveName(name)
+                        && !(statement.catalog().object(name) instanceof ExtensionDef owner
+                                && owner.id() == extension.id())) {
+                    throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "type \"" + name + "\" already exists");
+                }
+            }
+        }
+        putObject(extension);
     }
 
     /** Replaces a locked sequence and makes {@code value} its next value. */

@@ -2,6 +2,7 @@ package org.tarndb.txn.commit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
@@ -45,6 +47,7 @@ import org.tarndb.storage.codec.RecordCodec;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 import org.tarndb.storage.type.EnumDef;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -79,6 +82,7 @@ class StoredFormatTest {
     @ParameterizedTest
     @MethodSource("storedTypes")
     <T> void roundTripsRandomValues(Class<T> type) throws ReflectiveOperationException {
+        assumeFalse(type == ExtensionDef.class, "needs a provider, which only the planner has");
         for (long seed = 0; seed < 50; seed++) {
             T value = type.cast(randomValue(type, new Random(seed)));
             ByteWriter out = new ByteWriter();
@@ -226,8 +230,8 @@ class StoredFormatTest {
         } else if (raw.isAnnotationPresent(StoredAs.class)) {
             return randomInstance(raw.getAnnotation(StoredAs.class).value(), random);
         } else if (raw.isSealed()) {
-            return randomValue(
-                    raw.getPermittedSubclasses()[random.nextInt(raw.getPermittedSubclasses().length)], random);
+            Class<?> subclass = raw.getPermittedSubclasses()[random.nextInt(raw.getPermittedSubclasses().length)];
+            return randomValue(subclass == ExtensionDef.class ? raw : subclass, random);
         }
         return randomInstance(raw, random);
     }
@@ -258,6 +262,7 @@ class StoredFormatTest {
     private static SqlType randomType(Random random) {
         TypeKind kind = TypeKind.values()[random.nextInt(TypeKind.values().length)];
         return switch (kind) {
+            case EXTENSION -> ExtensionType.of(new ExtensionType.Name("e", "s", "t"));
             case ENUM -> SqlType.enumOf(EnumDef.of(5, "s", "e", List.of("a", "b")));
             case ARRAY -> random.nextBoolean() ? SqlType.INT2VECTOR : SqlType.array(SqlType.varchar(3));
             case ROW -> randomTable(random).rowType();

@@ -47,12 +47,14 @@ public final class IcebergSchemas {
         return hasFloating ? Set.of() : new HashSet<>(schema.keyFieldIds());
     }
 
-    /** Replaces enums and row types with text, because a reader does not have their definitions. */
+    /** Replaces user-defined types with text, because a reader does not have their definitions. */
     private static SqlType publishedType(SqlType type) {
         if (type.kind() == TypeKind.ARRAY) {
             return SqlType.array(publishedType(type.element()));
         }
-        return type.kind() == TypeKind.ENUM || type.kind() == TypeKind.ROW ? SqlType.TEXT : type;
+        return type.kind() == TypeKind.ENUM || type.kind() == TypeKind.EXTENSION || type.kind() == TypeKind.ROW
+                ? SqlType.TEXT
+                : type;
     }
 
     private static String comment(FileColumn column) {

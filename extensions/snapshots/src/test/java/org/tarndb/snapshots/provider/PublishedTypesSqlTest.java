@@ -76,4 +76,29 @@ class PublishedTypesSqlTest {
             assertEquals(List.of("NaN"), sql.query("SELECT max(d) FROM snapshot('" + directory + "')"));
         }
     }
+
+    @Test
+    void publishesTypesOfExtensionsAsText() throws SQLException {
+        try (SqlClient sql = new SqlClient()) {
+            sql.run(
+                    "CREATE EXTENSION citext",
+                    "CREATE EXTENSION hstore",
+                    "CREATE TABLE t (c citext PRIMARY KEY, h hstore, cs citext[])");
+            String snapshot = "snapshot('" + directory.resolve("t") + "')";
+            for (String change : List.of(
+                    "INSERT INTO t VALUES ('a', 'k=>NULL', '{X}'), ('B', '', NULL), ('c', NULL, '{}')",
+                    "UPDATE t SET c = 'A' WHERE c = 'a'",
+                    "DELETE FROM t WHERE c = 'b'",
+                    "INSERT INTO t VALUES ('D'), ('b')",
+                    "ALTER TABLE t ALTER c TYPE text")) {
+                sql.run(change, "PUBLISH TABLE t TO '" + directory.resolve("t") + "'");
+                for (String rest : List.of(" ORDER BY 1", " WHERE c::text < 'a' ORDER BY 1")) {
+                    assertEquals(
+                            sql.query("SELECT c::text, h::text, cs::text FROM t" + rest),
+                            sql.query("SELECT c, h, cs::text FROM " + snapshot + rest),
+                            change);
+                }
+            }
+        }
+    }
 }

@@ -3,7 +3,11 @@ package org.tarndb.parser.ast.expression;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 
-/** An infix operation other than a comparison. Chains are left-deep and can be long, so traverse them iteratively. */
+/**
+ * An infix operation other than a comparison. Chains are left-deep and can be long, so traverse them iteratively.
+ *
+ * @param operator the symbol, which has the form {@code schema.symbol} for {@code OPERATOR(schema.symbol)}
+ */
 public record BinaryExpression(String operator, Expression left, Expression right, Position position)
         implements Expression {
     @Override

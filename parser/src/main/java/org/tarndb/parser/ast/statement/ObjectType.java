@@ -14,6 +14,7 @@ public enum ObjectType {
     PROCEDURE,
     AGGREGATE,
     ROUTINE,
+    EXTENSION,
     INDEX,
     COLUMN,
     TRIGGER,

@@ -24,6 +24,7 @@ import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 
 /** The binder for calls of functions that are not scalar. */
@@ -60,8 +61,9 @@ final class CallBinder {
                 : List.of(RowScope.rowOf(routine.arguments().stream()
                         .map(value -> OutputColumn.of("", value))
                         .toList()));
-        ResolvedCall function =
-                context.resolve(routine == null ? context.functionName(node) : "array_agg", inputs, List.of());
+        ResolvedCall function = routine == null
+                ? context.resolve(node.name(), inputs, List.of())
+                : context.resolve("array_agg", inputs);
         checkClauses(node, function.definition().kind());
         // A hypothetical-set aggregate, such as rank(5) WITHIN GROUP (...), shares its name with a window function.
         boolean hypothetical = directArgumentCount > 0
@@ -75,6 +77,13 @@ final class CallBinder {
         node.orderBy().forEach(item -> order.add(sortKey(binder.bind(item.expression()), item)));
         if (node.distinct()) {
             checkDistinct(node, arguments, order);
+        }
+        for (int i = 0; i < node.orderBy().size() && routine == null; i++) {
+            // As in PostgreSQL, a key that is also an argument sorts after its cast, which matters for citext.
+            int argument = arguments.indexOf(OrderKey.exprs(order).get(i));
+            if (argument >= 0 && ExtensionType.isString(arguments.get(argument).type())) {
+                order.set(i, sortKey(typed.get(argument), node.orderBy().get(i)));
+            }
         }
         Expr filter = node.filter() == null
                 ? null

@@ -101,6 +101,7 @@ public final class CreateIndexPlan extends DdlCommand {
         IndexSpec spec = spec(table, name, ddl.session());
         if (ddl.reserve(name, node.ifNotExists())) {
             spec.shape().routines().forEach(routine -> ddl.lockUsed(routine, name));
+            ddl.lockExtensions(spec.shape().uses());
             ddl.schema().indexes().createIndex(table, spec);
         }
     }

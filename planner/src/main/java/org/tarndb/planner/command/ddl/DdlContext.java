@@ -117,7 +117,7 @@ public record DdlContext(SessionControl session, StatementScope scope) {
             return null;
         }
         String schema = names().resolve(name).schema();
-        if (!Catalog.isSystemSchema(schema)) {
+        if (!Catalog.isSystemSchema(schema) && type != ObjectType.EXTENSION) {
             names().requireSchema(schema);
         }
         SchemaObject object = ObjectHandler.of(type).resolve(names(), name);
@@ -217,6 +217,13 @@ public record DdlContext(SessionControl session, StatementScope scope) {
             lockUsed(type, object);
         }
         return column;
+    }
+
+    /** Keeps the extensions among some objects from being dropped concurrently. */
+    void lockExtensions(List<ObjectAddress> uses) {
+        names().catalog().extensions().stream()
+                .filter(extension -> uses.contains(ObjectAddress.of(extension)))
+                .forEach(extension -> schema().lock(extension, LockMode.ACCESS_SHARE));
     }
 
     void lockUsed(SchemaObject used, ObjectName user) {

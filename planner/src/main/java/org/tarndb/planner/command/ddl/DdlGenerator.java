@@ -36,6 +36,7 @@ import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.CompositeDef;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
@@ -106,6 +107,10 @@ public final class DdlGenerator {
         }
         if (type.equals(SqlType.of(TypeKind.BIT))) {
             return "\"bit\""; // Without quotes, the length is 1.
+        }
+        if (type instanceof ExtensionType added) {
+            return (added.name().schema().isEmpty() ? "" : quote(added.name().schema()) + ".")
+                    + quote(added.shortName());
         }
         CompositeDef row = type.compositeDef();
         if (row != null) {
@@ -221,7 +226,7 @@ public final class DdlGenerator {
     String address(ObjectAddress address) {
         String name = requireNonNull(catalog.nameOf(address));
         return switch (address.kind()) {
-            case SCHEMA, DATABASE, PUBLISHED_TABLE -> quote(name);
+            case SCHEMA, DATABASE, PUBLISHED_TABLE, EXTENSION -> quote(name);
             case FUNCTION, PROCEDURE ->
                 name(catalog.containerOf(address)) + "("
                         + PgRoutines.arguments(

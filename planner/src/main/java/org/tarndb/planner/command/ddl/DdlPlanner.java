@@ -6,14 +6,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.Analyze;
-import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.SetDatabase;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
-import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
@@ -28,20 +26,7 @@ import org.tarndb.txn.job.JobSettings;
 
 /** Planner for DDL statements. The plans resolve names when they run. Stateless and thread-safe. */
 public final class DdlPlanner {
-    /**
-     * Extensions that CREATE EXTENSION accepts without effect. Their UUID functions are built in, and old dumps list
-     * plpgsql.
-     */
-    private static final Set<String> IGNORED_EXTENSIONS = Set.of("uuid-ossp", "pgcrypto", "plpgsql");
-
     private DdlPlanner() {}
-
-    public static CommandPlan createExtension(CreateExtension node) {
-        if (!IGNORED_EXTENSIONS.contains(node.name().text())) {
-            throw StatementErrors.unsupported("extension \"" + node.name() + "\"", node.name());
-        }
-        return Command.of(session -> {});
-    }
 
     /** Plans VACUUM, which compacts the user's tables, or ANALYZE, which only validates names. */
     public static CommandPlan analyze(Analyze node) {

@@ -101,8 +101,8 @@ public final class DdlScript {
 
     /** Sorts by kind and name, so that the script does not depend on the order of creation. */
     private static List<SchemaObject> sorted(Stream<SchemaObject> objects) {
-        return objects.sorted(Comparator.comparing(
-                                (SchemaObject object) -> object.kind().hasRows())
+        return objects.sorted(Comparator.comparing((SchemaObject object) -> object.kind() != ObjectKind.EXTENSION)
+                        .thenComparing(object -> object.kind().hasRows())
                         .thenComparing(object -> object.kind() == ObjectKind.SEQUENCE)
                         .thenComparing(SchemaObject::kind)
                         .thenComparing(DdlGenerator::name))
@@ -147,6 +147,19 @@ public final class DdlScript {
             if (!schema.equals(Catalog.DEFAULT_SCHEMA) && !SearchPath.isTemporary(schema)) {
                 script.statements.add("CREATE SCHEMA " + quote(schema));
             }
+        }
+        // Stored SQL does not qualify the operators of extensions.
+        List<String> path = Stream.concat(
+                        Stream.of(Catalog.DEFAULT_SCHEMA),
+                        catalog.extensions().stream()
+                                .map(extension -> extension.name().schema())
+                                .sorted())
+                .distinct()
+                .filter(schema -> !Catalog.isSystemSchema(schema))
+                .map(schema -> quote(schema))
+                .toList();
+        if (path.size() > 1) {
+            script.statements.add("SET search_path = " + String.join(", ", path));
         }
         script.addContent(Section.values());
         script.addComments(true);
@@ -308,7 +321,7 @@ public final class DdlScript {
     private void addComments(boolean onSchemas) {
         List<String> comments = new ArrayList<>();
         catalog.comments().forEach((address, text) -> {
-            if (address.kind() == ObjectKind.SCHEMA ? onSchemas : objects.contains(catalog.object(address.id()))) {
+            if (address.id() == 0 ? onSchemas : objects.contains(catalog.object(address.id()))) {
                 comments.add("COMMENT ON " + address.kind() + " " + ddl.address(address) + " IS " + quoteLiteral(text));
             }
         });

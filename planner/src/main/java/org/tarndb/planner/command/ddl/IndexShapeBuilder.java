@@ -26,9 +26,11 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
+import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.builtin.OperatorClasses;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
@@ -176,10 +178,25 @@ final class IndexShapeBuilder {
         return found.isDefault() && parameters.isEmpty() ? column : column.withOperatorClass(found.name(), parameters);
     }
 
-    /** @param name the name of the class, or null for the default */
+    /** Finds a class, or the default if {@code name} is null, and records the dependency on its extension. */
     private OperatorClass operatorClass(IndexMethod method, @Nullable QualifiedName name, SqlType type) {
-        return OperatorClasses.find(
-                OperatorClasses.all(), method, name == null ? null : name.last().text(), type);
+        QualifiedName schema = name == null ? null : name.qualifier();
+        List<ExtensionDef> extensions = statement.session().services().catalog().catalog().extensions().stream()
+                .filter(extension -> schema == null
+                        || schema.last().text().equals(extension.name().schema()))
+                .toList();
+        OperatorClass found = OperatorClasses.find(
+                OperatorClasses.of(extensions.stream().map(ObjectAddress::of).toList()),
+                method,
+                name == null ? null : name.last().text(),
+                type);
+        extensions.stream()
+                .filter(extension ->
+                        AvailableExtension.of(extension).operatorClasses().contains(found))
+                .map(ObjectAddress::of)
+                .filter(address -> !uses.contains(address))
+                .forEach(uses::add);
+        return found;
     }
 
     /** Checks an expression, compiles it into the shared cache, and returns its normalized text. */
@@ -190,7 +207,7 @@ final class IndexShapeBuilder {
         whole.coercer().fixLiterals(statement);
         new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node);
         StoredSql sql;
-        if (whole.coercer().routines().isEmpty()) {
+        if (whole.coercer().routines().isEmpty() && catalog.extensions().isEmpty()) {
             RowExpressionBinder binder = new RowExpressionBinder(table, description, node);
             binder.coercer().fixLiterals(statement);
             check.accept(binder);

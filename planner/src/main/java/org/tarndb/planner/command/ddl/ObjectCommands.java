@@ -68,7 +68,9 @@ public final class ObjectCommands {
         NameResolver names = ddl.names();
         if (node.type() != ObjectType.SCHEMA && node.type() != ObjectType.INDEX) {
             SchemaObject found = names.find(name);
-            if (node.type() == ObjectType.TYPE && found != null && found.kind().hasRows()) {
+            if (node.type() == ObjectType.TYPE
+                    && found != null
+                    && (found.kind().hasRows() || found.kind() == ObjectKind.EXTENSION)) {
                 throw new TarnException(
                                 ErrorCode.DEPENDENT_OBJECTS,
                                 "cannot drop type " + name + " because " + found.describe() + " requires it")
@@ -213,6 +215,10 @@ public final class ObjectCommands {
         }
         if (node.type() == ObjectType.INDEX) {
             return ObjectAddress.index(index(names, node.name()));
+        }
+        if (node.type() == ObjectType.EXTENSION && ExtensionHandler.isPreinstalled(node.name())) {
+            ddl.session().authorizer().requireAdministrator("comment on extension \"plpgsql\"");
+            return ExtensionHandler.PLPGSQL;
         }
         Identifier member = node.member();
         if (member == null) {

@@ -48,6 +48,7 @@ abstract class ObjectHandler<T extends SchemaObject> {
             case VIEW -> new ViewHandler();
             case SEQUENCE -> new SequenceHandler();
             case TYPE -> new TypeHandler();
+            case EXTENSION -> new ExtensionHandler();
             case DOMAIN -> new DomainHandler();
             case FUNCTION, PROCEDURE, AGGREGATE, ROUTINE -> new RoutineHandler(type);
             case DATABASE, SCHEMA, INDEX, COLUMN, TRIGGER, CONSTRAINT -> null;

@@ -21,7 +21,10 @@ import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.TypeNames;
+import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -52,7 +55,10 @@ class ObjectReferences implements SqlRewriter {
     ObjectReferences(NameResolver names, @Nullable Coercer coercer) {
         this.names = names;
         this.coercer = coercer;
-        uses.addAll(coercer == null ? List.of() : coercer.rowTypeUses());
+        if (coercer != null) {
+            uses.addAll(coercer.references().rowTypeUses());
+            uses.addAll(coercer.references().extensions());
+        }
     }
 
     /** Returns a rewriter of stored SQL that renames one object of the catalog. */
@@ -64,7 +70,26 @@ class ObjectReferences implements SqlRewriter {
             }
 
             @Override
+            public String operatorSchema(String schema, String symbol) {
+                return renamed instanceof ExtensionDef extension
+                                && schema.equals(extension.name().schema())
+                                && (AvailableExtension.of(extension).declares(symbol)
+                                        || (symbol.matches("=|<>|[<>]=?")
+                                                && !extension.types().isEmpty()))
+                        ? newName.schema()
+                        : schema;
+            }
+
+            @Override
             public QualifiedName function(QualifiedName name) {
+                String last = name.last().text();
+                if (renamed instanceof ExtensionDef extension
+                        && name.texts().equals(List.of(extension.name().schema(), last))
+                        && AvailableExtension.of(extension).declares(last)
+                        && catalog.routines(new ObjectName(extension.name().schema(), last))
+                                .isEmpty()) {
+                    return qualified(new ObjectName(newName.schema(), last));
+                }
                 return renamed.kind().isRoutine()
                                 && name.texts().equals(qualified(renamed.name()).texts())
                         ? qualified(newName)
@@ -120,7 +145,7 @@ class ObjectReferences implements SqlRewriter {
         return coercer.fixedText(text);
     }
 
-    /** Qualifies the name of a stored function, and removes the schema of a built-in one. */
+    /** Removes the schema of a built-in function, and qualifies the name of any other. */
     @Override
     public QualifiedName function(QualifiedName name) {
         RoutineDef routine = coercer == null ? null : coercer.routineOf(name);
@@ -129,6 +154,10 @@ class ObjectReferences implements SqlRewriter {
             return qualified(routine.name());
         }
         String last = name.last().text();
+        ExtensionDef extension = coercer == null ? null : coercer.references().extensionOf(name);
+        if (extension != null) {
+            return qualified(new ObjectName(extension.name().schema(), last));
+        }
         return name.texts().equals(List.of(Catalog.PG_CATALOG, last))
                 ? QualifiedName.of(
                         new Identifier(last, name.last().quoted() || Identifiers.isKeyword(last), name.position()))
@@ -138,12 +167,25 @@ class ObjectReferences implements SqlRewriter {
     @Override
     public TypeName type(TypeName type) {
         SchemaObject object = BuiltinTypes.names().contains(type.builtinName()) ? null : find(type.name());
-        if (object == null || (object.kind() != ObjectKind.TYPE && !object.hasRowType())) {
+        if (object == null) {
+            object = TypeNames.find(type, names);
+        }
+        if (object == null || !TypeNames.definesType(object)) {
             return type;
         }
         uses.add(ObjectAddress.of(object));
         return new TypeName(
-                qualified(nameOf(object)), type.modifiers(), type.interval(), type.array(), type.position());
+                qualified(typeName(object, type.name())),
+                type.modifiers(),
+                type.interval(),
+                type.array(),
+                type.position());
+    }
+
+    private ObjectName typeName(SchemaObject object, QualifiedName written) {
+        return object instanceof ExtensionDef
+                ? new ObjectName(nameOf(object).schema(), written.last().text())
+                : nameOf(object);
     }
 
     @Override
@@ -179,11 +221,11 @@ class ObjectReferences implements SqlRewriter {
             String schema = name.last().text();
             return untracked(literal, !Catalog.isSystemSchema(schema) && !schema.equals(Catalog.DEFAULT_SCHEMA), type);
         }
-        if (object == null || (isType != (object.kind() == ObjectKind.TYPE) && !object.hasRowType())) {
+        if (object == null || (isType != TypeNames.definesType(object) && !object.hasRowType())) {
             return untracked(literal, !isType && names.catalog().isNameInUse(names.resolveIndex(name)), type);
         }
         uses.add(ObjectAddress.of(object));
-        return new Literal.StringLiteral(NameResolver.print(nameOf(object)) + suffix, Position.NONE);
+        return new Literal.StringLiteral(NameResolver.print(typeName(object, name)) + suffix, Position.NONE);
     }
 
     /** Rejects the name of an index or schema, because the stored text would not follow a rename. */

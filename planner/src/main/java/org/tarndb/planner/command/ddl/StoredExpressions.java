@@ -141,8 +141,8 @@ final class StoredExpressions {
                             .compile(changed, part.expression(), shape.routines())
                             .type();
             if (shape.method() != IndexMethod.BTREE || part.operatorClass() != null) {
-                inverted |= !OperatorClasses.isOrdered(
-                        OperatorClasses.find(OperatorClasses.all(), shape.method(), part.operatorClass(), type));
+                inverted |= !OperatorClasses.isOrdered(OperatorClasses.find(
+                        OperatorClasses.of(shape.uses()), shape.method(), part.operatorClass(), type));
             }
         }
         if (inverted != shape.isInverted()) {

@@ -132,6 +132,7 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
                                 : used)
                         .toList());
         shape.routines().forEach(routine -> ddl.lockUsed(routine, copy.name()));
+        ddl.lockExtensions(shape.uses());
         Stream<String> labels = Stream.concat(
                 shape.columns().stream()
                         .map(part -> part.expression() == null

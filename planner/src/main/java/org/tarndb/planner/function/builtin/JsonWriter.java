@@ -9,6 +9,8 @@ import org.tarndb.planner.function.Arguments;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.Json.JsonArray;
 import org.tarndb.storage.type.Json.JsonObject;
@@ -49,6 +51,9 @@ public final class JsonWriter {
     public JsonWriter value(@Nullable Object value, SqlType type) {
         if (value == null) {
             return add("null");
+        }
+        if (type.kind() == TypeKind.EXTENSION && ExtensionType.castContext(type, SqlType.JSON) != null) {
+            return value(Casts.cast(value, type, SqlType.JSON), SqlType.JSON);
         }
         return switch (type.kind()) {
             case BOOLEAN, JSON, JSONB -> add(value.toString());

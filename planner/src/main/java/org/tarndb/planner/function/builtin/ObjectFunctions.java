@@ -19,6 +19,7 @@ import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionCatalog;
@@ -332,9 +333,16 @@ final class ObjectFunctions implements FunctionLibrary {
                 "False: there is no logical replication.",
                 a -> false);
         d.setReturning(
-                "pg_partition_ancestors(regclass) -> table(relid regclass); pg_available_extensions() -> table(name text, default_version text, comment text)",
+                "pg_partition_ancestors(regclass) -> table(relid regclass)",
                 "No rows.",
                 a -> Collections.emptyIterator());
+        d.setReturning(
+                "pg_available_extensions() -> table(name text, default_version text, comment text)",
+                "The extensions on the class path.",
+                a -> AvailableExtension.all().stream()
+                        .map(AvailableExtension::provider)
+                        .map(e -> new @Nullable Object[] {e.name(), e.version(), e.description()})
+                        .iterator());
     }
 
     static PgObjects objects(Arguments a) {
@@ -360,7 +368,11 @@ final class ObjectFunctions implements FunctionLibrary {
     }
 
     private static Optional<FunctionInfo> function(Arguments a) {
-        return Optional.ofNullable(PgFunctions.byOid().get(a.integer(0)));
+        return Optional.ofNullable(PgFunctions.byOid().get(a.integer(0)))
+                .or(() -> objects(a).catalog().extensions().stream()
+                        .flatMap(extension ->
+                                Stream.ofNullable(PgFunctions.of(extension).get(a.integer(0))))
+                        .findFirst());
     }
 
     private static Optional<String> comment(Arguments a, long column) {

@@ -14,6 +14,10 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.AvailableExtension;
+import org.tarndb.storage.catalog.ExtensionDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -45,9 +49,19 @@ public final class OperatorClasses {
 
     private OperatorClasses() {}
 
-    /** Returns all classes. Of several defaults for a type, the first applies. */
-    public static List<OperatorClass> all() {
-        return Stream.of(BUILT_IN, ORDERED, scalars()).flatMap(List::stream).toList();
+    /**
+     * Returns the built-in classes and those of the extensions among some objects. Of several defaults for a type, the
+     * first applies.
+     */
+    public static List<OperatorClass> of(List<ObjectAddress> objects) {
+        List<OperatorClass> classes = new ArrayList<>(BUILT_IN);
+        classes.addAll(ORDERED);
+        if (objects.stream().anyMatch(object -> object.kind() == ObjectKind.EXTENSION)) {
+            AvailableExtension.all().stream()
+                    .filter(extension -> objects.contains(ExtensionDef.address(extension.name())))
+                    .forEach(extension -> classes.addAll(extension.operatorClasses()));
+        }
+        return classes;
     }
 
     /** Returns the classes of {@code btree_gin}. */

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.tarndb.planner.api.FunctionInfo;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgTrigger;
+import org.tarndb.planner.function.AvailableExtension;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.type.NamedOid;
 
 /** The OIDs of the functions, which are the positions of their overloads in the registry. Thread-safe. */
@@ -30,6 +33,15 @@ public final class PgFunctions {
 
     public static Map<Long, FunctionInfo> byOid() {
         return Collections.unmodifiableMap(Overloads.BY_OID);
+    }
+
+    /** Returns the functions of an extension by their OIDs, which are hashes. */
+    public static Map<Long, FunctionInfo> of(ExtensionDef extension) {
+        Map<Long, FunctionInfo> functions = new LinkedHashMap<>();
+        for (FunctionInfo function : AvailableExtension.describe(extension)) {
+            functions.put(PgObjects.hashedOid(extension.id(), function.specificName()), function);
+        }
+        return functions;
     }
 
     static Optional<Long> find(String name) {

@@ -85,7 +85,7 @@ final class SystemFunctions implements FunctionLibrary {
 
     private static void uuids(Declarations d) {
         d.scalar(
-                        "gen_random_uuid uuidv4 uuid_generate_v4 random_uuid() -> uuid",
+                        "gen_random_uuid uuidv4 random_uuid() -> uuid",
                         "Random UUID.",
                         a -> a.context().entropy().nextUuid())
                 .volatileResult(Input.LEADER);

@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -127,7 +128,8 @@ public record InvertedAccess(InvertedCondition condition, List<Expr> used, List<
         private static Expr uncast(Expr expr) {
             if (expr instanceof CastExpr cast) {
                 SqlType from = cast.operand().type();
-                if (Casts.isIdentity(Collation.of(cast.type()).applyTo(from), cast.type())) {
+                if (Casts.isIdentity(Collation.of(cast.type()).applyTo(from), cast.type())
+                        || (ExtensionType.isString(from) && cast.type().equals(SqlType.TEXT))) {
                     return uncast(cast.operand());
                 }
             }

@@ -1,0 +1,69 @@
+package org.tarndb.planner.system;
+
+import static org.tarndb.planner.system.ViewBuilder.view;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.AvailableExtension;
+import org.tarndb.planner.function.Extension;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ExtensionDef;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.type.TypeOids;
+
+/** The views of {@code pg_catalog} that describe extensions. */
+final class ExtensionViews {
+
+    private ExtensionViews() {}
+
+    static List<ViewBuilder<?>> all() {
+        return List.of(
+                view("pg_extension", scan -> installed(scan.catalog()))
+                        .column("oid oid", extension -> TypeOids.ofObject(extension.id()))
+                        .column("extname name", extension -> extension.name().name())
+                        .column("extowner oid", (extension, scan) -> scan.ownerOid(extension))
+                        .column("extnamespace oid", (extension, scan) -> scan.schemaOid(extension.name()))
+                        .column(
+                                "extrelocatable bool",
+                                extension -> isRelocatable(extension.name().name()))
+                        .column("extversion text", ExtensionDef::version)
+                        .constants("extconfig oid[], extcondition text[]"),
+                available("pg_available_extensions")
+                        .column("default_version text", Extension::version)
+                        .column("installed_version text", ExtensionViews::installedVersion)
+                        .column("comment text", Extension::description),
+                available("pg_available_extension_versions")
+                        .column("version text", Extension::version)
+                        .column("installed bool", (e, scan) -> e.version().equals(installedVersion(e, scan)))
+                        .constants("superuser bool=t")
+                        .column("trusted bool", Extension::isTrusted)
+                        .column("relocatable bool", extension -> isRelocatable(extension.name()))
+                        .column("schema name", extension -> isRelocatable(extension.name()) ? null : Catalog.PG_CATALOG)
+                        .column("requires text[]", e -> e.requires().isEmpty() ? null : e.requires())
+                        .column("comment text", Extension::description));
+    }
+
+    private static boolean isRelocatable(String name) {
+        return !name.equals(AvailableExtension.PLPGSQL);
+    }
+
+    private static Stream<ExtensionDef> installed(Catalog catalog) {
+        ObjectName plpgsql = new ObjectName(Catalog.PG_CATALOG, AvailableExtension.PLPGSQL);
+        return Stream.concat(
+                Stream.of(new ExtensionDef(plpgsql, "1.0", List.of(), List.of())), catalog.extensions().stream());
+    }
+
+    private static ViewBuilder<Extension> available(String name) {
+        return view(name, scan -> AvailableExtension.all().stream().map(AvailableExtension::provider))
+                .column("name name", Extension::name);
+    }
+
+    private static @Nullable String installedVersion(Extension extension, ViewBuilder.Scan scan) {
+        return installed(scan.catalog())
+                .filter(found -> found.name().name().equals(extension.name()))
+                .map(ExtensionDef::version)
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,91 @@
+package org.tarndb.storage.type;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * A scalar type that an extension adds. Only the name and the text form are required: by default, values are stored,
+ * sent and ordered as their text. Implementations are thread-safe, and their values are immutable and never null.
+ *
+ * <p>Files contain the results of {@link #encode} and {@link #sortKey}, so these can never change.
+ */
+public interface DataType {
+
+    /** The places where a cast is applied. Each includes the later ones. */
+    enum CastContext {
+        IMPLICIT,
+        ASSIGNMENT,
+        EXPLICIT
+    }
+
+    /** An immutable conversion from or to a built-in type without modifiers. It never receives or returns null. */
+    record Cast(SqlType other, CastContext context, UnaryOperator<Object> function) {}
+
+    /** Returns the SQL name in lower case. */
+    String name();
+
+    /** Returns the class of the values. The JDBC driver also accepts its instances as parameters. */
+    Class<?> javaClass();
+
+    /** Converts text to a value. An {@link IllegalArgumentException} is reported as invalid input syntax. */
+    Object parse(String text);
+
+    /** Returns the text of any instance of {@link #javaClass}, in a form that {@link #parse} accepts. */
+    default String format(Object value) {
+        return value.toString();
+    }
+
+    /** Returns the object that JDBC getters return for a value. */
+    default Object toJava(Object value) {
+        return value;
+    }
+
+    /** Returns the form of a value in stored rows and in the binary wire format. */
+    default byte[] encode(Object value) {
+        return Utf8.encode(format(value));
+    }
+
+    /** Reverses {@link #encode}. The bytes may come from a client, and any exception rejects them. */
+    default Object decode(byte[] bytes) {
+        return parse(Utf8.decode(bytes, 0, bytes.length));
+    }
+
+    /** Returns the bytes whose unsigned order defines equality and the sort order. */
+    default byte[] sortKey(Object value) {
+        return encode(value);
+    }
+
+    /** Returns any value that has a {@link #sortKey}. */
+    default Object fromSortKey(byte[] key) {
+        return decode(key);
+    }
+
+    /** Compares the sort keys of two values. An override can only be faster. */
+    default int compare(Object a, Object b) {
+        return Arrays.compareUnsigned(sortKey(a), sortKey(b));
+    }
+
+    /** Estimates the heap size of a value. */
+    default long heapBytes(Object value) {
+        return 2 * (SqlType.OBJECT_BYTES + format(value).length());
+    }
+
+    /**
+     * Returns whether the values are strings that convert implicitly to {@code text} and {@code varchar}. Any value can
+     * be assigned to such a type.
+     */
+    default boolean isString() {
+        return false;
+    }
+
+    /** Returns the casts to other types. Without one, a value converts to the string types on assignment. */
+    default List<Cast> castsTo() {
+        return List.of();
+    }
+
+    /** Returns the casts from other types. Without one, a string converts explicitly. */
+    default List<Cast> castsFrom() {
+        return List.of();
+    }
+}
