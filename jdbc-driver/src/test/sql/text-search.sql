@@ -47,6 +47,8 @@ SELECT string_agg(alias || '=' || token, ' ') FROM ts_debug('Mail ann.lee@exampl
 --> asciiword=Mail email=ann.lee@example.org asciiword=see protocol=https:// url=example.org:81/a?b=1 host=example.org:81 url_path=/a?b=1 asciiword=or file=/var/log/x.log
 SELECT string_agg(alias || '=' || token, ' ') FROM ts_debug('<p class="x">well-known utf8-based -1.5e3 +7 2.4.1 3.25 12 &amp; R2D2</p><script>a b</script> c') WHERE alias <> 'blank';
 --> tag=<p class="x"> asciihword=well-known hword_asciipart=well hword_asciipart=known numhword=utf8-based hword_numpart=utf8 hword_asciipart=based sfloat=-1.5e3 int=+7 version=2.4.1 float=3.25 uint=12 entity=&amp; numword=R2D2 tag=</p> tag=<script> tag=</script> asciiword=c
+SELECT to_tsvector('cut <a b="c\d'), to_tsvector('kept <a b="c\de');
+--> 'cut':1|'b':3 'c':4 'de':5 'kept':1
 SELECT to_tsvector('The ferries were crossing the rivers, and a ferry''s captain waved'), to_tsvector('simple', 'The Ferries');
 --> 'captain':11 'cross':4 'ferri':2,9 'river':6 'wave':12|'ferries':2 'the':1
 SELECT to_tsvector('german', 'Die Kinder spielten in den Wiesen'), to_tsvector('french', 'Les enfants jouaient dans les jardins'), to_tsvector('spanish', 'Los perros corrieron');
@@ -114,10 +116,10 @@ SELECT n, ts_rank('{0.3,0.2,0.5,0.9}', v, 'a & b', n), ts_rank_cd(v, 'a & b', n)
 --> 4|0.87750673|0.059463203
 --> 63|0.011188922|0.0011050125
 --> 8|0.29250225|0.08671717
-SELECT ts_rank('{1,1}', 'a', 'a');
---> ERROR 42725
-SELECT ts_rank('{1,1,1,2}', 'a', 'a');
---> ERROR 42725
+SELECT ts_rank('{1,1}', 'a', 'a'::tsquery);
+--> ERROR 2202E
+SELECT ts_rank('{1,1,1,2}', 'a', 'a'::tsquery);
+--> ERROR 22023
 SELECT 'old mills' @@ 'mill', 'old mills'::text @@ 'mills'::tsquery, NULL::tsvector @@ 'a', 'a'::tsvector @@ '';
 --> true|false|NULL|false
 -- Documents
@@ -141,10 +143,10 @@ SELECT ts_headline('The <i>old</i> mill stood by the river. Nobody had ground wh
 --> The <i>old</i> mill stood by the [river]. Nobody had ground wheat there for many years, but the [wheel] still turned when the [river] rose in spring.
 SELECT ts_headline('{"a": ["old mills", 1]}'::jsonb, 'mill'), ts_headline('english', '{"a": ["old mills", 1]}'::json, 'mill');
 --> {"a": ["old <b>mills</b>", 1]}|{"a":["old <b>mills</b>",1]}
-SELECT ts_headline('a', 'a', 'MinWords=40');
---> ERROR 42725
-SELECT ts_headline('a', 'a', 'Colour=red');
---> ERROR 42725
+SELECT ts_headline('a', 'a'::tsquery, 'MinWords=40');
+--> ERROR 22023
+SELECT ts_headline('a', 'a'::tsquery, 'Colour=red');
+--> ERROR 22023
 -- The default configuration
 SET default_text_search_config = simple;
 SELECT current_setting('default_text_search_config'), get_current_ts_config(), to_tsvector('the mills');
@@ -192,6 +194,19 @@ SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'note'::regcl
 PREPARE find (text, text) AS SELECT id FROM note WHERE words @@ websearch_to_tsquery($1::regconfig, $2);
 EXECUTE find ('english', 'mills -wheat');
 --> 2
+-- Inverted indexes
+CREATE TABLE post (id int PRIMARY KEY, body text);
+INSERT INTO post SELECT i, 'w' || i % 50 || ' and w' || i % 7 FROM generate_series(1, 500) i;
+--> COUNT 500
+CREATE INDEX ON post USING gin (to_tsvector('english', body));
+CREATE INDEX ON note USING gist (words);
+-- @reopen
+SELECT id FROM post WHERE to_tsvector('english', body) @@ to_tsquery('w41 <2> w3');
+--> 241
+SELECT count(*) FROM post WHERE websearch_to_tsquery('w41 -w3 or w42') @@ to_tsvector('english', body);
+--> 19
+SELECT id FROM note WHERE words @@ 'mil:*A';
+--> 1
 -- Triggers
 CREATE TABLE page (id int, language regconfig, title text, body text, fixed tsvector, chosen tsvector);
 CREATE TRIGGER a BEFORE INSERT OR UPDATE ON page FOR EACH ROW EXECUTE FUNCTION tsvector_update_trigger(fixed, 'pg_catalog.english', title, body);

@@ -3,6 +3,7 @@ package org.tarndb.jdbc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
@@ -89,6 +90,31 @@ class SmallHeapTest {
         private static void assertFails(String state, Executable action) {
             SQLException e = assertThrows(SQLException.class, action);
             assertEquals(state, e.getSQLState(), e::toString);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void largeDocumentsNeverExhaustHeap(@TempDir Path directory) throws Exception {
+        runChild(LargeDocuments.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+
+    /** A program that searches texts with a million tokens. */
+    static final class LargeDocuments {
+        public static void main(String[] args) throws Exception {
+            try (Connection connection = DriverManager.getConnection(args[0])) {
+                String repeated = "repeat('x y ', 500000)";
+                assertEquals(List.of(2), column(connection, "SELECT length(to_tsvector(" + repeated + "))"));
+                for (String value : List.of(
+                        "to_tsvector(string_agg(i::text, ' ')) FROM generate_series(1, 200000) i",
+                        "plainto_tsquery(" + repeated + ")",
+                        "ts_headline(" + repeated + ", to_tsquery('x & y'))")) {
+                    assertState("54000", () -> column(connection, "SELECT " + value));
+                }
+                assertState("54001", () -> column(connection, "SELECT phraseto_tsquery(" + repeated + ")"));
+                assertState("54001", () -> column(connection, "SELECT repeat('!(', 500000)::tsquery"));
+            }
+            System.out.println("done");
         }
     }
 

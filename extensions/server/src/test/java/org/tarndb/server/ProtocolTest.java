@@ -265,7 +265,7 @@ class ProtocolTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             bool        | t                      | 01
             int2        | -2                     | fffe
             int8        | 4294967296             | 0000000100000000
@@ -283,6 +283,9 @@ class ProtocolTest {
             timestamptz | 2000-01-01 00:00:01+00 | 00000000000f4240
             interval    | 3 mons 2 days 00:00:01 | 00000000000f42400000000200000003
             jsonb       | []                     | 015b5d
+            tsvector    | 'a':1A,3 'b'           | 0000000261000002c001000362000000
+            tsquery     | 'a':*B <2> !'b'        | 0000000402040002020101000062000104016100
+            regconfig   | simple                 | 00000ea4
             text[]      | {}                     | 000000000000000000000019
             int2[]      | {7,NULL}               | 0000000100000001000000150000000200000001000000020007ffffffff
             uuid        | 00000000-0000-0001-0000-000000000002 | 00000000000000010000000000000002

@@ -34,7 +34,8 @@ class PublishedTypesSqlTest {
         try (SqlClient sql = new SqlClient()) {
             sql.run("CREATE TYPE mood AS ENUM ('sad', 'ok')", "CREATE TYPE pair AS (m mood, n int)", """
                     CREATE TABLE t (n numeric, m mood, ms mood[], i interval, j json, b jsonb, r real[],
-                        at timestamptz, d numeric(5, 2), p pair, PRIMARY KEY (m, n))""");
+                        at timestamptz, d numeric(5, 2), p pair, v tsvector, q tsquery, c regconfig,
+                        PRIMARY KEY (m, n))""");
             for (String change : List.of(
                     "INSERT INTO t (n, m) SELECT g, 'ok' FROM generate_series(2, 50) g",
                     "INSERT INTO t VALUES (1.0, 'sad', '{ok}', '1 mon', '[ 1]', '1.0', '{0.1}', 'infinity', 1)",
@@ -42,6 +43,7 @@ class PublishedTypesSqlTest {
                     "DELETE FROM t WHERE n = 10",
                     "UPDATE t SET r = '[0:1][1:1]={{1},{2}}', ms[0] = 'ok' WHERE n = 2",
                     "UPDATE t SET p.m = 'ok', p.n = n",
+                    "UPDATE t SET v = 'a:1A,3 b', q = 'a:*B <2> !b', c = 'german' WHERE n < 4",
                     "ALTER TYPE pair ADD ATTRIBUTE added date",
                     "ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'",
                     "ALTER TABLE t ALTER r TYPE float8[]",

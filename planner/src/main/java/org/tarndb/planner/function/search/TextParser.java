@@ -62,6 +62,9 @@ public final class TextParser {
     /** Whether the position is inside a {@code script} or {@code style} element, whose content is blank. */
     private boolean inScript;
 
+    /** Whether the text ends with an escape in a tag's quoted attribute. PostgreSQL drops such a tag. */
+    private boolean truncated;
+
     // Earlier searches have failed up to these offsets. Repeating them would take quadratic time.
     private int noHostBefore;
     private int noPathBefore;
@@ -108,7 +111,7 @@ public final class TextParser {
             return found(TokenType.URL_PATH, urlEnd);
         }
         inHyphenatedWord = inHyphenatedWord && scanPart();
-        return inHyphenatedWord || (start < text.length && (scanToken() || scanBlank()));
+        return inHyphenatedWord || (start < text.length && (scanToken() || (!truncated && scanBlank())));
     }
 
     private boolean found(TokenType tokenType, int tokenEnd) {
@@ -393,7 +396,9 @@ public final class TextParser {
             int c = text[at];
             if (quote != 0) {
                 quote = c == quote ? 0 : quote;
-                at += c == '\\' && at + 1 < text.length ? 1 : 0;
+                if (c == '\\' && at + 1 < text.length) {
+                    truncated = after(++at) == text.length;
+                }
             } else if (c == '\'' || c == '"') {
                 quote = c;
             } else if (!is(at, ASCII_ALPHANUMERIC | SPACE) && !isOneOf(at, "=-_#/:.&?%~")) {
