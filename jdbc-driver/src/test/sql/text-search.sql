@@ -92,6 +92,8 @@ SELECT 'a'::tsquery && 'b' || 'c', !! 'a'::tsquery, 'a|b'::tsquery <-> 'c', tsqu
 --> 'a' & 'b' | 'c'|!'a'|( 'a' | 'b' ) <-> 'c'|'a' <3> 'b'|true|false
 SELECT ts_rewrite('a & b & c', 'c & a', 'x | y'), ts_rewrite('a | b', 'a', ''), ts_rewrite('a & b', $$SELECT 'a'::tsquery, 'z'::tsquery$$);
 --> 'b' & ( 'y' | 'x' )|'b'|'b' & 'z'
+SELECT ts_rewrite('a & b & c', 'a & b', 'p & q | r | s & t & u'), ts_rewrite('a', 'a', 'w | x | y | z');
+--> 'c' & ( 'u' & 's' & 't' | 'r' | 'q' & 'p' )|'w' | 'x' | 'y' | 'z'
 -- Matches and ranks
 SELECT q, v @@ q, q @@ strip(v), ts_rank(v, q), ts_rank_cd(v, q) FROM (VALUES ('ant:1A,6 bee:2,9B cat:3 cow:7C'::tsvector)) d (v),
     unnest('{ant,ant:B,c:*,ant&cow,ant&!bee,ant|dog,ant<->bee,bee<->ant,ant<2>cat,ant<->!bee,!ant<->cat,(ant|bee)<->c:*,!dog}'::tsquery[]) q;
@@ -207,6 +209,15 @@ SELECT count(*) FROM post WHERE websearch_to_tsquery('w41 -w3 or w42') @@ to_tsv
 --> 19
 SELECT id FROM note WHERE words @@ 'mil:*A';
 --> 1
+-- Schema changes use the session's configuration.
+SET default_text_search_config = simple;
+ALTER TABLE post ADD CONSTRAINT short CHECK (length(to_tsvector(body)) > 1);
+ALTER TABLE post DROP CONSTRAINT short, ADD copy text DEFAULT 'the mills';
+ALTER TABLE post ALTER copy TYPE tsvector USING to_tsvector(copy);
+--> ERROR 42804
+SELECT DISTINCT copy FROM post;
+--> the mills
+RESET default_text_search_config;
 -- Triggers
 CREATE TABLE page (id int, language regconfig, title text, body text, fixed tsvector, chosen tsvector);
 CREATE TRIGGER a BEFORE INSERT OR UPDATE ON page FOR EACH ROW EXECUTE FUNCTION tsvector_update_trigger(fixed, 'pg_catalog.english', title, body);

@@ -55,7 +55,9 @@ class TextSearchTest {
         run(connection, "COPY t TO '" + file + "'");
         try (Connection copy = DriverManager.getConnection(URL)) {
             for (Object sql : schema) {
-                run(copy, sql.toString().replaceFirst("(?i)FROM STDIN", Matcher.quoteReplacement("FROM '" + file + "'")));
+                run(
+                        copy,
+                        sql.toString().replaceFirst("(?i)FROM STDIN", Matcher.quoteReplacement("FROM '" + file + "'")));
             }
             assertEquals(schema, column(copy, "SHOW CREATE DATABASE"));
             PreparedStatement select = copy.prepareStatement("SELECT * FROM t WHERE g @@ to_tsquery(?, ?)");
@@ -82,7 +84,9 @@ class TextSearchTest {
         run(connection, "CREATE INDEX words ON t USING " + method + " (v)");
         run(connection, "ANALYZE t");
         String sql = "SELECT id FROM t WHERE v @@ ? ORDER BY id + 0";
-        assertTrue(column(connection, "EXPLAIN " + sql.replace("?", "'w1 & w2'")).toString().contains("words"));
+        assertTrue(column(connection, "EXPLAIN " + sql.replace("?", "'w1 & w2'"))
+                .toString()
+                .contains("words"));
         PreparedStatement indexed = connection.prepareStatement(sql);
         PreparedStatement scanned = connection.prepareStatement(sql.replace("v @@", "(v || '') @@"));
         connection.setAutoCommit(false);

@@ -38,11 +38,13 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.codec.RandomValues;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -183,8 +185,10 @@ class SortAndSetTest {
             case VARCHAR, TEXT -> text;
             case BYTEA -> text.getBytes(StandardCharsets.UTF_8);
             case UUID -> new java.util.UUID(wide ? small << 62 : small, small);
-
-            default -> wide ? small + Long.MAX_VALUE - 2 : small;
+            default ->
+                type.kind().representation() == Representation.OBJECT
+                        ? new RandomValues(random).next(type)
+                        : (Object) (wide ? small + Long.MAX_VALUE - 2 : small);
         };
     }
 

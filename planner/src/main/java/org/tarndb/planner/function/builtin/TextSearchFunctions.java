@@ -143,7 +143,13 @@ final class TextSearchFunctions implements FunctionLibrary {
         if (isConfigured(a)) {
             return (NamedOid) a.value(0);
         }
-        String setting = Objects.requireNonNull(a.context().session().services().setting(Configuration.SETTING));
+        String setting = a.context().session().services().setting(Configuration.SETTING);
+        if (setting == null) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            Configuration.SETTING + " is not available outside a session")
+                    .withHint("Pass the configuration as the first argument.");
+        }
         return a.cached(setting, NamedOid.class, () -> RegconfigType.named(setting));
     }
 

@@ -12,12 +12,23 @@ import org.tarndb.storage.type.TsQueryType;
  * and OR, and of weights. The result has its operands in PostgreSQL's order. Not thread-safe.
  */
 public final class QueryRewriter {
+    private static final int MAX_GROUPED_NODES = 1000;
+
     /**
      * A node with any number of operands, from right to left.
      *
      * @param source the original node, which supplies the operator or the lexeme
      */
     private record Node(TsQuery source, List<Node> operands) implements Comparable<Node> {
+        /** Keeps the grouping of a query, which affects the order of the result, unless it could be too deep. */
+        static Node grouped(TsQuery query) {
+            if (query.kind() == Kind.LEXEME || query.size() > MAX_GROUPED_NODES) {
+                return of(query);
+            }
+            Node right = grouped(query.right());
+            return new Node(query, query.kind() == Kind.NOT ? List.of(right) : List.of(right, grouped(query.left())));
+        }
+
         static Node of(TsQuery query) {
             TsQuery chain = query;
             List<Node> operands = new ArrayList<>();
@@ -91,7 +102,7 @@ public final class QueryRewriter {
         return query.kind() == Kind.AND || query.kind() == Kind.OR;
     }
 
-    /** Restores the order that {@link #replace} needs. Throws if the query has become too large. */
+    /** Restores the order that {@link #replace} needs. */
     public void normalize() {
         if (root != null) {
             root = root.sorted(true);
@@ -101,7 +112,7 @@ public final class QueryRewriter {
     /** Replaces each match of a target. An empty substitute removes it. */
     public void replace(TsQuery target, TsQuery substitute) {
         if (root != null && !target.isEmpty()) {
-            root = replace(root, Node.of(target).sorted(true), substitute.isEmpty() ? null : Node.of(substitute));
+            root = replace(root, Node.of(target).sorted(true), substitute.isEmpty() ? null : Node.grouped(substitute));
         }
     }
 

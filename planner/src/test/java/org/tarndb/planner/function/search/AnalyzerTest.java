@@ -26,7 +26,11 @@ class AnalyzerTest {
     void foldsCaseOfUnicodeLetters() {
         assertEquals(
                 "'été':1 'мост':2",
-                analyzer("simple", () -> {}).newDocument().add("ÉTÉ—Мост").build().toString());
+                analyzer("simple", () -> {})
+                        .newDocument()
+                        .add("ÉTÉ—Мост")
+                        .build()
+                        .toString());
     }
 
     @Test
