@@ -34,14 +34,6 @@ SELECT * FROM t TABLESAMPLE SYSTEM (1);
 --> ERROR 0A000
 SELECT 'a' COLLATE "de_DE";
 --> ERROR 0A000
-SELECT '1' IS JSON;
---> ERROR 0A000
-SELECT json_object('a': 1);
---> ERROR 0A000
-SELECT '1'::jsonb @? '$';
---> ERROR 0A000
-SELECT jsonb_path_query('1', '$ ? (@ > 0)');
---> ERROR 0A000
 SELECT to_tsvector('turkish', 'a');
 --> ERROR 0A000
 SELECT xmlelement(NAME a);
@@ -58,10 +50,6 @@ BEGIN READ ONLY DEFERRABLE;
 --> ERROR 0A000
 
 -- These would otherwise differ silently from PostgreSQL.
-SELECT CURRENT_TIME;
---> ERROR 0A000
-SELECT CURRENT_TIME::text;
---> ERROR 0A000
 SELECT 65::"char";
 --> ERROR 0A000
 SET TIME ZONE 'Asia/Seoul';

@@ -98,5 +98,5 @@ copyOption
 // The syntax without parentheses, such as CSV HEADER DELIMITER ';'.
 legacyCopyOption
     : FORCE (NOT? NULL_ | IDENTIFIER) (STAR | identifier (COMMA identifier)*)
-    | (IDENTIFIER | NULL_ | ESCAPE | BINARY | FREEZE) (AS? STRING)?
+    | (IDENTIFIER | ENCODING | NULL_ | ESCAPE | BINARY | FREEZE) (AS? STRING)?
     ;

@@ -20,6 +20,7 @@ operation
     | (IS NOT? NULL_ | ISNULL | NOTNULL)                              # nullTest
     | IS NOT? truth=(TRUE_ | FALSE_ | UNKNOWN)                        # truthTest
     | IS NOT? form=(NFC | NFD | NFKC | NFKD)? NORMALIZED              # normalizedTest
+    | IS NOT? JSON kind=(VALUE | SCALAR | ARRAY | OBJECT)? jsonUniqueness?  # jsonTest
     | IS NOT? DISTINCT FROM operand                                   # distinctTest
     | NOT? BETWEEN (SYMMETRIC | ASYMMETRIC)? value AND operand        # betweenTest
     | NOT? IN (subquery | LPAREN expressionList RPAREN)               # inTest
@@ -75,6 +76,8 @@ primary
     | arrayConstructor
     | nextValue
     | specialCall
+    | jsonQuery
+    | jsonConstructor
     | functionCall
     | columnReference (subscript (subscript | fieldSelection)*)?
     | (parameter | subquery | parenthesized) (subscript | fieldSelection)*
@@ -244,6 +247,7 @@ typeName
 simpleType
     : (TIME | TIMESTAMP) typeArguments? timeZone?
     | DOUBLE PRECISION
+    | JSON
     | (NATIONAL? (CHAR | CHARACTER) | NCHAR | BINARY | BIT) (VARYING | LARGE OBJECT)? typeArguments?
     | functionName typeArguments?
     ;

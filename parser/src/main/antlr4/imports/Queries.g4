@@ -112,6 +112,7 @@ joinType
 tableFactor
     : (ONLY? qualifiedName STAR? | ONLY LPAREN qualifiedName RPAREN) timePoint? tableAlias?
     | LATERAL? tableCall (tableAlias | columnDefinitions)?
+    | LATERAL? jsonTable tableAlias?
     | LATERAL? subquery tableAlias?
     | LPAREN tableReference RPAREN tableAlias?
     ;

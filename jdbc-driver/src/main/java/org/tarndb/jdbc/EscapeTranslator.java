@@ -255,7 +255,7 @@ final class EscapeTranslator {
             case "TINYINT" -> "SMALLINT";
             case "CHAR", "NCHAR", "NVARCHAR", "LONGVARCHAR", "LONGNVARCHAR", "CLOB", "NCLOB" -> "VARCHAR";
             case "BINARY", "VARBINARY", "LONGVARBINARY", "BLOB" -> "BYTEA";
-            case "TIME_WITH_TIMEZONE" -> "TIME";
+            case "TIME_WITH_TIMEZONE" -> "TIME WITH TIME ZONE";
             case "TIMESTAMP_WITH_TIMEZONE" -> "TIMESTAMPTZ";
             default -> bare;
         };

@@ -68,8 +68,7 @@ final class UnsupportedFeatures {
             new Feature("AS EXECUTE", "CREATE TABLE AS EXECUTE"),
             new Feature("RETURNING WITH", "RETURNING WITH"),
             new Feature("ROWS FROM \\(", "ROWS FROM"),
-            new Feature("IS (?:NOT )?(JSON|DOCUMENT)( \\S+)?", "IS $1"),
-            new Feature("(JSON_(?:ARRAY|ARRAYAGG|EXISTS|OBJECT|OBJECTAGG|QUERY|SERIALIZE|TABLE|VALUE)) \\( .*", "$1"),
+            new Feature("IS (?:NOT )?DOCUMENT( \\S+)?", "IS DOCUMENT"),
             new Feature("(XML[A-Z]+) \\( .*", "$1"),
             new Feature("(FOR READ ONLY|AND (?:NO )?CHAIN)", "$1"),
             new Feature(

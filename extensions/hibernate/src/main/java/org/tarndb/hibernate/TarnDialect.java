@@ -1,15 +1,9 @@
 package org.tarndb.hibernate;
 
-import jakarta.persistence.TemporalType;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
-import java.time.OffsetTime;
-import java.time.ZoneOffset;
-import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
-import java.util.Date;
 import java.util.List;
-import java.util.TimeZone;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hibernate.boot.model.FunctionContributions;
@@ -24,12 +18,10 @@ import org.hibernate.exception.internal.SQLStateConversionDelegate;
 import org.hibernate.exception.spi.SQLExceptionConversionDelegate;
 import org.hibernate.exception.spi.ViolatedConstraintNameExtractor;
 import org.hibernate.service.ServiceRegistry;
-import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.tool.schema.extract.internal.InformationExtractorJdbcDatabaseMetaDataImpl;
 import org.hibernate.tool.schema.extract.spi.ExtractionContext;
 import org.hibernate.tool.schema.extract.spi.InformationExtractor;
 import org.hibernate.type.SqlTypes;
-import org.hibernate.type.descriptor.DateTimeUtils;
 import org.hibernate.type.descriptor.jdbc.BlobJdbcType;
 import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
 import org.hibernate.type.descriptor.jdbc.TimeUtcAsOffsetTimeJdbcType;
@@ -63,7 +55,7 @@ public class TarnDialect extends PostgreSQLDialect {
         return switch (sqlTypeCode) {
             case SqlTypes.BLOB -> "bytea";
             case SqlTypes.CLOB, SqlTypes.NCLOB -> "text";
-            case SqlTypes.TIME_WITH_TIMEZONE, SqlTypes.TIME_UTC -> super.columnType(SqlTypes.TIME);
+            case SqlTypes.TIME_UTC -> super.columnType(SqlTypes.TIME_WITH_TIMEZONE);
             default -> super.columnType(sqlTypeCode);
         };
     }
@@ -87,28 +79,6 @@ public class TarnDialect extends PostgreSQLDialect {
         functions.length_characterLength();
         functions.bitLength();
         functions.octetLength();
-    }
-
-    @Override
-    @SuppressWarnings("deprecation")
-    public void appendDateTimeLiteral(SqlAppender sql, Date value, TemporalType type, TimeZone zone) {
-        if (type == TemporalType.TIME) {
-            sql.appendSql("time '");
-            DateTimeUtils.appendAsLocalTime(sql, value);
-            sql.appendSql('\'');
-        } else {
-            super.appendDateTimeLiteral(sql, value, type, zone);
-        }
-    }
-
-    @Override
-    @SuppressWarnings("deprecation")
-    public void appendDateTimeLiteral(SqlAppender sql, TemporalAccessor value, TemporalType type, TimeZone zone) {
-        if (value instanceof OffsetTime time) {
-            sql.appendSql("time '" + time.withOffsetSameInstant(ZoneOffset.UTC).toLocalTime() + "'");
-        } else {
-            super.appendDateTimeLiteral(sql, value, type, zone);
-        }
     }
 
     @Override

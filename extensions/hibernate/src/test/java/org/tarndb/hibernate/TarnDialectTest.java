@@ -297,7 +297,7 @@ class TarnDialectTest {
             Sample sample = new Sample();
             sample.offsetTime = OffsetTime.parse("10:00+02:00");
             session.persist(sample);
-            assertEquals("08:00:00, 08:00Z", query("select str(offsetTime), offsetTime from Sample"));
+            assertEquals("08:00:00+00, 08:00Z", query("select str(offsetTime), offsetTime from Sample"));
         } finally {
             TimeZone.setDefault(original);
         }

@@ -53,6 +53,7 @@ import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.ZonedTimes;
 
 /**
  * A converter from one SQL type to the Java types that JDBC allows for it (JDBC 4.3, table B-6). Immutable.
@@ -221,7 +222,7 @@ public final class ColumnReader {
     public byte[] readBytes(Rows rows, int column) throws SQLException {
         return switch (kind) {
             case BYTEA -> ((byte[]) rows.getObject(column)).clone();
-            case UUID, CHAR, VARCHAR, TEXT, JSON, JSONB -> type.encode(rows.getObject(column));
+            case UUID, CHAR, VARCHAR, TEXT, JSON, JSONB, JSONPATH -> type.encode(rows.getObject(column));
             default -> throw cannotConvert("binary");
         };
     }
@@ -252,9 +253,19 @@ public final class ColumnReader {
         };
     }
 
-    /** Reads a time as UTC, which is how an {@link OffsetTime} parameter is stored. */
-    private OffsetTime readOffsetTime(Rows rows, int column) throws SQLException {
+    /** Reads a time with an offset, which is UTC if the value has none. */
+    OffsetTime readOffsetTime(Rows rows, int column) throws SQLException {
         return switch (kind) {
+            case TIME_WITH_TIME_ZONE -> {
+                int offset = ZonedTimes.offsetSeconds(rows.getLong(column));
+                if (Math.abs(offset) > ZoneOffset.MAX.getTotalSeconds()) {
+                    throw outOfRange(readString(rows, column), "OffsetTime");
+                }
+                yield readTime(rows, column).atOffset(ZoneOffset.ofTotalSeconds(offset));
+            }
+            case CHAR, VARCHAR, TEXT ->
+                parse(rows, column, "time", text -> parseOffsetTimestamp(withDate(text), ZoneOffset.UTC))
+                        .toOffsetTime();
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
                 readOffsetDateTime(rows, column).toOffsetTime();
             default -> readTime(rows, column).atOffset(ZoneOffset.UTC);
@@ -263,7 +274,8 @@ public final class ColumnReader {
 
     public LocalTime readTime(Rows rows, int column) throws SQLException {
         return switch (kind) {
-            case TIME -> LocalTime.ofNanoOfDay(Math.min(rows.getLong(column) * 1000, LocalTime.MAX.toNanoOfDay()));
+            case TIME -> toLocalTime(rows.getLong(column));
+            case TIME_WITH_TIME_ZONE -> toLocalTime(ZonedTimes.localMicros(rows.getLong(column)));
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
                 readTimestamp(rows, column).toLocalTime();
             case CHAR, VARCHAR, TEXT -> parse(rows, column, "time", ColumnReader::parseTime);
@@ -280,7 +292,7 @@ public final class ColumnReader {
             case TIMESTAMP ->
                 orInfinite(rows, column, DateTimes::toLocalDateTime, LocalDateTime.MIN, LocalDateTime.MAX);
             case DATE -> readDate(rows, column).atStartOfDay();
-            case TIME -> readTime(rows, column).atDate(LocalDate.EPOCH);
+            case TIME, TIME_WITH_TIME_ZONE -> readTime(rows, column).atDate(LocalDate.EPOCH);
             case TIMESTAMP_WITH_TIME_ZONE ->
                 orInfinite(
                         rows,
@@ -297,6 +309,7 @@ public final class ColumnReader {
     public OffsetDateTime readOffsetDateTime(Rows rows, int column) throws SQLException {
         return switch (kind) {
             case TIMESTAMP_WITH_TIME_ZONE -> readOffsetDateTime(rows, column, ZoneOffset.UTC);
+            case TIME_WITH_TIME_ZONE -> readOffsetTime(rows, column).atDate(LocalDate.EPOCH);
             case DATE ->
                 readDate(rows, column).atStartOfDay(ZoneId.systemDefault()).toOffsetDateTime();
             case TIMESTAMP ->
@@ -321,7 +334,7 @@ public final class ColumnReader {
             case DOUBLE_PRECISION -> rows.getDouble(column);
             case BYTEA -> readBytes(rows, column);
             case DATE -> readSqlDate(rows, column, null);
-            case TIME -> readSqlTime(rows, column, null);
+            case TIME, TIME_WITH_TIME_ZONE -> readSqlTime(rows, column, null);
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> readSqlTimestamp(rows, column, null);
             case ARRAY -> readArray(rows, column);
             case EXTENSION -> ((ExtensionType) type).implementation().toJava(rows.getObject(column));
@@ -402,6 +415,8 @@ public final class ColumnReader {
 
     public Time readSqlTime(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
         return switch (kind) {
+            case TIME_WITH_TIME_ZONE ->
+                new Time(readSqlTimestamp(rows, column, calendar).getTime());
             case TIMESTAMP_WITH_TIME_ZONE -> LegacyDates.toTime(readInSessionZone(rows, column));
             case TIMESTAMP ->
                 LegacyDates.toTime(
@@ -411,6 +426,9 @@ public final class ColumnReader {
     }
 
     public Timestamp readSqlTimestamp(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
+        if (kind == TypeKind.TIME_WITH_TIME_ZONE) {
+            return Timestamp.from(readOffsetDateTime(rows, column).toInstant());
+        }
         return kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
                 ? LegacyDates.toTimestamp(readInSessionZone(rows, column))
                 : LegacyDates.toTimestamp(readTimestamp(rows, column), calendar);
@@ -508,6 +526,14 @@ public final class ColumnReader {
             case "false", "f", "no", "n", "off", "0" -> false;
             default -> throw new IllegalArgumentException(text);
         };
+    }
+
+    private static LocalTime toLocalTime(long micros) {
+        return LocalTime.ofNanoOfDay(Math.min(micros * 1000, LocalTime.MAX.toNanoOfDay()));
+    }
+
+    private static String withDate(String text) {
+        return text.indexOf(':') == 2 ? LocalDate.EPOCH + " " + text : text;
     }
 
     private static LocalTime parseTime(String text) {

@@ -52,6 +52,7 @@ import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.ZonedTimes;
 
 /** Conversions from Java objects to SQL parameter values (JDBC 4.3, tables B-4 and B-5). */
 public final class JavaValues {
@@ -140,10 +141,7 @@ public final class JavaValues {
             return ofTime(time);
         }
         if (value instanceof OffsetTime time) {
-            if (!time.getOffset().equals(ZoneOffset.UTC)) {
-                throw SqlErrors.notSupported("an OffsetTime that is not in UTC");
-            }
-            return ofTime(time.toLocalTime());
+            return ofZonedTime(time);
         }
         if (value instanceof LocalDateTime dateTime) {
             return ofTimestamp(dateTime);
@@ -178,6 +176,7 @@ public final class JavaValues {
     public static SqlValue ofLegacy(
             java.util.Date value, @Nullable Calendar calendar, TypeKind declared, TypeKind expected)
             throws SQLException {
+        boolean zonedTime = expected == TypeKind.TIME_WITH_TIME_ZONE && declared != TypeKind.DATE;
         boolean adapts = declared == TypeKind.TIMESTAMP
                 ? expected.isDateTime() || expected == TypeKind.TIME
                 : declared == TypeKind.DATE && expected.isDateTime();
@@ -186,9 +185,11 @@ public final class JavaValues {
             date = declared == TypeKind.TIME ? new Time(exact.getTime()) : round(exact);
         }
         try {
-            return switch (adapts ? expected : declared) {
+            return switch (adapts || zonedTime ? expected : declared) {
                 case DATE -> ofDate(LegacyDates.toLocalDate(date, calendar));
                 case TIME -> ofTime(LegacyDates.toLocalTime(date, calendar));
+                case TIME_WITH_TIME_ZONE ->
+                    ofZonedTime(LegacyDates.toOffsetDateTime(date, calendar).toOffsetTime());
                 case TIMESTAMP -> ofTimestamp(LegacyDates.toLocalDateTime(date, calendar));
                 default -> ofOffset(LegacyDates.toOffsetDateTime(date, calendar));
             };
@@ -221,7 +222,17 @@ public final class JavaValues {
     }
 
     private static SqlValue ofTime(LocalTime time) {
-        return new SqlValue(SqlType.TIME, (time.toNanoOfDay() + NANOS_PER_MICRO / 2) / NANOS_PER_MICRO);
+        return new SqlValue(SqlType.TIME, toMicros(time));
+    }
+
+    private static SqlValue ofZonedTime(OffsetTime time) {
+        return new SqlValue(
+                SqlType.TIME_TZ,
+                ZonedTimes.of(toMicros(time.toLocalTime()), time.getOffset().getTotalSeconds()));
+    }
+
+    private static long toMicros(LocalTime time) {
+        return (time.toNanoOfDay() + NANOS_PER_MICRO / 2) / NANOS_PER_MICRO;
     }
 
     /**
@@ -417,6 +428,7 @@ public final class JavaValues {
             case BYTEA -> new SqlValue(target, source.readBytes(row, 0));
             case DATE -> of(source.readDate(row, 0));
             case TIME -> JavaValues.ofTime(source.readTime(row, 0));
+            case TIME_WITH_TIME_ZONE -> ofZonedTime(source.readOffsetTime(row, 0));
             case TIMESTAMP -> of(source.readTimestamp(row, 0));
             case TIMESTAMP_WITH_TIME_ZONE -> JavaValues.of(source.readOffsetDateTime(row, 0));
             case UUID -> new SqlValue(target, source.readUuid(row, 0));

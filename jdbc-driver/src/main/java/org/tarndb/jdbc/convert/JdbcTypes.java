@@ -37,6 +37,7 @@ public final class JdbcTypes {
             case ARRAY -> Types.ARRAY;
             case DATE -> Types.DATE;
             case TIME -> Types.TIME;
+            case TIME_WITH_TIME_ZONE -> Types.TIME_WITH_TIMEZONE;
             case TIMESTAMP -> Types.TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> Types.TIMESTAMP_WITH_TIMEZONE;
             case REFCURSOR -> Types.REF_CURSOR;
@@ -56,7 +57,7 @@ public final class JdbcTypes {
             case DOUBLE_PRECISION -> Double.class;
             case BYTEA -> byte[].class;
             case DATE -> java.sql.Date.class;
-            case TIME -> java.sql.Time.class;
+            case TIME, TIME_WITH_TIME_ZONE -> java.sql.Time.class;
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> java.sql.Timestamp.class;
             case UUID -> java.util.UUID.class;
             case ARRAY -> java.sql.Array.class;
@@ -91,7 +92,8 @@ public final class JdbcTypes {
                     Types.NCLOB -> SqlType.VARCHAR;
             case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> SqlType.BYTEA;
             case Types.DATE -> SqlType.DATE;
-            case Types.TIME, Types.TIME_WITH_TIMEZONE -> SqlType.TIME;
+            case Types.TIME -> SqlType.TIME;
+            case Types.TIME_WITH_TIMEZONE -> SqlType.TIME_TZ;
             case Types.TIMESTAMP -> SqlType.TIMESTAMP;
             case Types.TIMESTAMP_WITH_TIMEZONE -> SqlType.TIMESTAMP_TZ;
             case Types.NULL, Types.OTHER, Types.JAVA_OBJECT, Types.ARRAY -> SqlType.UNKNOWN;
@@ -116,6 +118,7 @@ public final class JdbcTypes {
             case DOUBLE_PRECISION -> 53;
             case DATE -> DATE_CHARS;
             case TIME -> TIME_CHARS + fraction(type);
+            case TIME_WITH_TIME_ZONE -> TIME_CHARS + fraction(type) + OFFSET_CHARS;
             case TIMESTAMP -> DATE_CHARS + 1 + TIME_CHARS + fraction(type);
             case TIMESTAMP_WITH_TIME_ZONE -> DATE_CHARS + 1 + TIME_CHARS + fraction(type) + OFFSET_CHARS;
             case UUID -> UUID_CHARS;
@@ -139,7 +142,7 @@ public final class JdbcTypes {
     public static int scale(SqlType type) {
         return switch (type.kind()) {
             case DECIMAL -> type.scale();
-            case TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE, INTERVAL -> fractionDigits(type);
+            case TIME, TIME_WITH_TIME_ZONE, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE, INTERVAL -> fractionDigits(type);
             case ARRAY -> scale(type.element());
             default -> 0;
         };

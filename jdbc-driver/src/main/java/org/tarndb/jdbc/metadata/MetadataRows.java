@@ -666,6 +666,7 @@ public final class MetadataRows {
         return switch (kind) {
             case DATE -> "DATE '";
             case TIME -> "TIME '";
+            case TIME_WITH_TIME_ZONE -> "TIME WITH TIME ZONE '";
             case TIMESTAMP -> "TIMESTAMP '";
             case TIMESTAMP_WITH_TIME_ZONE -> "TIMESTAMPTZ '";
             case BYTEA -> "'\\x";
@@ -678,7 +679,7 @@ public final class MetadataRows {
         return switch (kind) {
             case DECIMAL -> "precision,scale";
             case CHAR, VARCHAR, TEXT -> "length";
-            case TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> "fractional seconds precision";
+            case TIME, TIME_WITH_TIME_ZONE, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> "fractional seconds precision";
             default -> null;
         };
     }

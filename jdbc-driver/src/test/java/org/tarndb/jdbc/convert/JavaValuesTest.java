@@ -15,7 +15,6 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
@@ -86,17 +85,18 @@ class JavaValuesTest {
     }
 
     @Test
-    void acceptsOffsetTimeOnlyInUtc() throws SQLException {
+    void keepsOffsetOfOffsetTime() throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
-                PreparedStatement query = connection.prepareStatement("SELECT ?::time, ?::time")) {
-            query.setObject(1, OffsetTime.parse("08:00:00.000001Z"));
+                PreparedStatement query = connection.prepareStatement("SELECT ?, ?::time")) {
+            query.setObject(1, OffsetTime.parse("08:00:00.000001+05:30"));
             query.setObject(2, OffsetTime.parse("23:00Z"), Types.TIME_WITH_TIMEZONE);
             ResultSet row = query.executeQuery();
             row.next();
-            assertEquals(OffsetTime.parse("08:00:00.000001Z"), row.getObject(1, OffsetTime.class));
+            assertEquals(OffsetTime.parse("08:00:00.000001+05:30"), row.getObject(1, OffsetTime.class));
             assertEquals(OffsetTime.parse("23:00Z"), row.getObject(2, OffsetTime.class));
-            assertThrows(
-                    SQLFeatureNotSupportedException.class, () -> query.setObject(1, OffsetTime.parse("10:00+02:00")));
+            assertEquals(Types.TIME_WITH_TIMEZONE, row.getMetaData().getColumnType(1));
+            assertEquals("08:00:00.000001+05:30", row.getString(1));
+            assertEquals(150 * 60_000, row.getTime(1).getTime());
         }
     }
 

@@ -5,7 +5,7 @@
  */
 parser grammar TarnParser;
 
-import Names, Expressions, Queries, Dml, Ddl, Routines, Users, Session, Snapshots;
+import Names, Expressions, SqlJson, Queries, Dml, Ddl, Routines, Users, Session, Snapshots;
 
 options {
     tokenVocab = TarnLexer;

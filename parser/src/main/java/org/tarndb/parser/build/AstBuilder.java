@@ -18,6 +18,7 @@ public final class AstBuilder {
     final ExpressionBuilder expressions;
     final PrimaryBuilder primaries;
     final CallBuilder calls;
+    final JsonBuilder json;
     final QueryBuilder queries;
     final TableReferenceBuilder tables;
     final DmlBuilder dml;
@@ -36,6 +37,7 @@ public final class AstBuilder {
         this.expressions = new ExpressionBuilder(this);
         this.primaries = new PrimaryBuilder(this);
         this.calls = new CallBuilder(this);
+        this.json = new JsonBuilder(this);
         this.queries = new QueryBuilder(this);
         this.tables = new TableReferenceBuilder(this);
         this.dml = new DmlBuilder(this);

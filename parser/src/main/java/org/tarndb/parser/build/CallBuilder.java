@@ -216,7 +216,7 @@ final class CallBuilder {
         }
     }
 
-    private Window window(WindowContext context) {
+    Window window(WindowContext context) {
         return context.identifier() != null
                 ? new WindowName(builders.names.identifier(context.identifier()), builders.source.position(context))
                 : specification(context.windowSpecification());

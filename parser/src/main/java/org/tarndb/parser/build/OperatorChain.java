@@ -44,6 +44,7 @@ import org.tarndb.parser.grammar.TarnParser.EscapeClauseContext;
 import org.tarndb.parser.grammar.TarnParser.InTestContext;
 import org.tarndb.parser.grammar.TarnParser.InfixOperationContext;
 import org.tarndb.parser.grammar.TarnParser.InfixOperatorContext;
+import org.tarndb.parser.grammar.TarnParser.JsonTestContext;
 import org.tarndb.parser.grammar.TarnParser.LikeTestContext;
 import org.tarndb.parser.grammar.TarnParser.LogicalOperationContext;
 import org.tarndb.parser.grammar.TarnParser.NormalizedTestContext;
@@ -265,6 +266,9 @@ final class OperatorChain {
         }
         if (test instanceof DistinctTestContext distinct) {
             return new IsDistinctFrom(left, operand(distinct.operand(), Precedence.TRUTH_TEST), negated, position);
+        }
+        if (test instanceof JsonTestContext json) {
+            return builders.json.test(left, json);
         }
         if (test instanceof NormalizedTestContext normalized) {
             Expression form =

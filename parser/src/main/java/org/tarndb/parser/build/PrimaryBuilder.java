@@ -206,6 +206,16 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
     }
 
     @Override
+    public Expression visitJsonQuery(TarnParser.JsonQueryContext context) {
+        return builders.json.query(context);
+    }
+
+    @Override
+    public Expression visitJsonConstructor(TarnParser.JsonConstructorContext context) {
+        return builders.json.constructor(context);
+    }
+
+    @Override
     public Expression visitFunctionCall(TarnParser.FunctionCallContext context) {
         return builders.calls.function(context);
     }

@@ -72,6 +72,9 @@ final class TableReferenceBuilder {
         if (context.tableCall() != null) {
             return call(context);
         }
+        if (context.jsonTable() != null) {
+            return builders.json.table(context.jsonTable(), alias);
+        }
         if (context.subquery() != null) {
             return new DerivedTable(lateral, builders.queries.subquery(context.subquery()), alias, position);
         }

@@ -103,6 +103,7 @@ final class TypeBuilder {
             case TarnLexer.TIME -> zone ? "timetz" : "time";
             case TarnLexer.TIMESTAMP -> zone ? "timestamptz" : "timestamp";
             case TarnLexer.DOUBLE -> "float8";
+            case TarnLexer.JSON -> "json";
             case TarnLexer.BIT -> varying ? "varbit" : "bit";
             case TarnLexer.BINARY -> large ? "blob" : varying ? "varbinary" : "binary";
             default -> large ? "clob" : varying ? "varchar" : "bpchar";

@@ -28,6 +28,7 @@ import org.tarndb.parser.ast.expression.InQuery;
 import org.tarndb.parser.ast.expression.IsDistinctFrom;
 import org.tarndb.parser.ast.expression.IsNull;
 import org.tarndb.parser.ast.expression.IsTruth;
+import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.Like;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.LogicalExpression;
@@ -326,6 +327,11 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
     }
 
     @Override
+    public SqlBuffer visitJsonExpression(JsonExpression node) {
+        return new JsonPrinter(out).expression(node);
+    }
+
+    @Override
     public SqlBuffer visitDefaultValue(DefaultValue node) {
         return out.add("DEFAULT");
     }
@@ -335,6 +341,11 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         out.list(call.arguments(), out::expression)
                 .orderBy(" ORDER BY ", call.orderBy())
                 .add(")");
+        return aggregateClauses(out, call);
+    }
+
+    /** Prints the clauses that follow the arguments of a call. */
+    static SqlBuffer aggregateClauses(SqlBuffer out, FunctionCall call) {
         if (!call.withinGroup().isEmpty()) {
             out.add(" WITHIN GROUP (").orderBy("ORDER BY ", call.withinGroup()).add(")");
         }

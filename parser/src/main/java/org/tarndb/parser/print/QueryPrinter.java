@@ -10,6 +10,7 @@ import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.GroupingElement;
 import org.tarndb.parser.ast.query.Join;
+import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.query.LockClause;
 import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -222,6 +223,11 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
     @Override
     public SqlBuffer visitDerivedTable(DerivedTable node) {
         return alias(out.addIf(node.lateral(), "LATERAL ").subquery(node.query()), node.alias());
+    }
+
+    @Override
+    public SqlBuffer visitJsonTable(JsonTable node) {
+        return alias(new JsonPrinter(out).table(node), node.alias());
     }
 
     @Override

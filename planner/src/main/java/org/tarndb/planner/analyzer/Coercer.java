@@ -170,11 +170,11 @@ public final class Coercer {
 
     /** Returns the expression for a literal such as {@code 'today'}, or null if the text does not depend on the clock. */
     private @Nullable Expr relativeTime(String text, SqlType type) {
-        if (!type.kind().isDateTime() && type.kind() != TypeKind.TIME) {
+        if (!type.kind().isDateTime() && !type.kind().isTimeOfDay()) {
             return null;
         }
         String word = text.trim().toLowerCase(Locale.ROOT);
-        if (RELATIVE_DAYS.contains(word) && type.kind() != TypeKind.TIME) {
+        if (RELATIVE_DAYS.contains(word) && type.kind().isDateTime()) {
             Expr days = new Literal(SqlType.INTEGER, RELATIVE_DAYS.indexOf(word) - 1L);
             return coerce(Call.of("+", Call.of("current_date"), days), type);
         }

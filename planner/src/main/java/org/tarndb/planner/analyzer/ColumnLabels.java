@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.expression.Exists;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.SpecialValue;
@@ -51,6 +52,12 @@ final class ColumnLabels {
         }
         if (node instanceof FunctionCall call) {
             return call.name().last().text();
+        }
+        if (node instanceof JsonExpression.PathQuery query) {
+            return query.function().name().toLowerCase(Locale.ROOT);
+        }
+        if (node instanceof JsonExpression.Constructor constructor) {
+            return name(constructor.call(), subqueries);
         }
         if (node instanceof FieldSelection selection && selection.field() != null) {
             return selection.field().text();

@@ -18,7 +18,6 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.RowConstructor;
-import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
@@ -91,22 +90,19 @@ public final class ExpressionBinder {
         }
     }
 
-    /** Binds an operand that will be converted to a type. {@code CURRENT_TIME} may be converted to TIME. */
+    /** Binds an operand that will be converted to a type. */
     Expr bindFor(Expression node, SqlType type) {
         if (node instanceof RowConstructor row && type.compositeDef() != null) {
             List<OutputColumn> fields = values(row, type.fields());
             fields.forEach(field -> context.coercer().addField(field.expr()));
             return RowScope.rowOf(fields);
         }
-        return type.kind() == TypeKind.TIME ? bindComparand(node) : bindOperand(node);
+        return bindOperand(node);
     }
 
-    /** Binds an operand of a comparison, in which {@code CURRENT_TIME} is equivalent to {@code LOCALTIME}. */
+    /** Binds an operand of a comparison, which no collation affects. */
     Expr bindComparand(Expression node) {
-        return bindOperand(
-                node instanceof SpecialValue value && value.kind() == SpecialValue.Kind.CURRENT_TIME
-                        ? new SpecialValue(SpecialValue.Kind.LOCALTIME, value.precision(), value.position())
-                        : Collate.strip(node));
+        return bindOperand(Collate.strip(node));
     }
 
     public List<Expr> bindOperands(List<Expression> nodes) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.query.LockClause;
 import org.tarndb.parser.ast.query.LockClause.WaitPolicy;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -86,6 +87,7 @@ public final class LockClauses {
     private static List<Relation> relations(LockClause clause, RowScope row) {
         if (clause.tables().isEmpty()) {
             return row.relations().stream()
+                    .filter(relation -> !(relation.source() instanceof JsonTable))
                     .filter(relation -> !(relation.source() instanceof TableFunction function)
                             || SnapshotArguments.isSnapshot(function))
                     .toList();

@@ -32,6 +32,7 @@ import org.tarndb.parser.ast.expression.InQuery;
 import org.tarndb.parser.ast.expression.IsDistinctFrom;
 import org.tarndb.parser.ast.expression.IsNull;
 import org.tarndb.parser.ast.expression.IsTruth;
+import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.Like;
 import org.tarndb.parser.ast.expression.Literal.BooleanLiteral;
 import org.tarndb.parser.ast.expression.Literal.ExactNumber;
@@ -164,10 +165,6 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitSpecialValue(SpecialValue node) {
-        if (node.kind() == SpecialValue.Kind.CURRENT_TIME) {
-            throw StatementErrors.unsupported("type time with time zone", node)
-                    .withHint("Use LOCALTIME, or cast CURRENT_TIME to time.");
-        }
         Expr value = call(node.kind().name().toLowerCase(Locale.ROOT));
         Integer precision = node.precision();
         return precision == null
@@ -470,6 +467,11 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                         : Logical.and(RowField.all(row).stream()
                                 .map(field -> Call.of(test, SqlType.BOOLEAN, field))
                                 .toList()));
+    }
+
+    @Override
+    public Expr visitJsonExpression(JsonExpression node) {
+        return new JsonBinder(binder, context).bind(node);
     }
 
     @Override

@@ -44,6 +44,9 @@ public interface Scope {
 
         Expr array();
 
+        /** Returns an array of all rows as row values. */
+        Expr rows();
+
         /** Returns ANY of a test whose columns are the operands, followed by the subquery's columns. */
         Expr any(List<Expr> operands, Expr test);
 

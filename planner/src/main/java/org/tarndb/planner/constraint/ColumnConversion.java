@@ -47,7 +47,9 @@ public final class ColumnConversion implements RowExpression {
         this.label = table.name() + "." + column.name();
         this.context = context;
         // A job has no catalog in which to find a stored function, even one that could be inlined.
-        this.input = !names.coercer().routines().isEmpty() || (check != null && Exprs.input(check) == Input.SESSION)
+        this.input = !names.coercer().routines().isEmpty()
+                        || Casts.dependsOnDate(value.type(), column.type())
+                        || (check != null && Exprs.input(check) == Input.SESSION)
                 ? Input.SESSION
                 : Exprs.input(value);
         this.expression = value;

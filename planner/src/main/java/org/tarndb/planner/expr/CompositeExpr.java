@@ -9,6 +9,7 @@ public sealed interface CompositeExpr extends Expr
                 DomainCheck,
                 FieldChecks,
                 Fold,
+                JsonQuery,
                 KeyLimit,
                 Let,
                 Let.Variable,

@@ -191,6 +191,8 @@ public final class Exprs {
                     .map(constraint ->
                             input(constraint.condition()) == Input.TIME_ZONE ? Input.TIME_ZONE : Input.SESSION);
         } else if (expr instanceof ParameterRef
+                || (expr instanceof CastExpr cast
+                        && Casts.dependsOnDate(cast.operand().type(), cast.type()))
                 || (volatility(expr) != Volatility.IMMUTABLE && !(expr instanceof Let.Variable))) {
             return Input.SESSION;
         }
@@ -312,6 +314,7 @@ public final class Exprs {
     }
 
     private static boolean isZoned(Expr expr) {
-        return expr.type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
+        return expr.type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE
+                || expr.type().kind() == TypeKind.TIME_WITH_TIME_ZONE;
     }
 }

@@ -7,8 +7,8 @@ import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.function.pattern.LikePattern;
 import org.tarndb.storage.catalog.Volatility;
+import org.tarndb.storage.pattern.LikePattern;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
 

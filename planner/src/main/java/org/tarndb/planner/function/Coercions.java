@@ -37,6 +37,7 @@ public final class Coercions {
                     TypeKind.DOUBLE_PRECISION),
             List.of(TypeKind.CIDR, TypeKind.INET),
             List.of(TypeKind.DATE, TypeKind.TIMESTAMP, TypeKind.TIMESTAMP_WITH_TIME_ZONE),
+            List.of(TypeKind.TIME, TypeKind.TIME_WITH_TIME_ZONE),
             List.of(TypeKind.TIME, TypeKind.INTERVAL));
 
     private Coercions() {}
@@ -98,6 +99,7 @@ public final class Coercions {
         boolean assignable = switch (to) {
             case CHAR, VARCHAR, TEXT -> true;
             case TIME -> from == TypeKind.TIMESTAMP || from == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
+            case TIME_WITH_TIME_ZONE -> from == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
             case JSON, JSONB -> from == TypeKind.JSON || from == TypeKind.JSONB;
             default -> false;
         };
@@ -171,7 +173,7 @@ public final class Coercions {
         if (kind.isNumeric() || kind.isNamedOid()) {
             return TypeKind.DOUBLE_PRECISION;
         }
-        if (kind.isDateTime() || kind == TypeKind.TIME) {
+        if (kind.isDateTime() || kind.isTimeOfDay()) {
             return TypeKind.TIMESTAMP_WITH_TIME_ZONE;
         }
         if (kind.isNetwork()) {

@@ -72,7 +72,7 @@ public record ComparisonType(SqlType target) {
         if (a.isDateTime() && b.isDateTime()) {
             return left.dependsOnZone() || right.dependsOnZone() ? SqlType.TIMESTAMP_TZ : SqlType.TIMESTAMP;
         }
-        return commonNested(left, right);
+        return a.isTimeOfDay() && b.isTimeOfDay() ? SqlType.TIME_TZ : commonNested(left, right);
     }
 
     private static SqlType commonNested(SqlType left, SqlType right) {

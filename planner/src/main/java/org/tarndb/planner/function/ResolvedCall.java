@@ -47,6 +47,15 @@ public record ResolvedCall(
                 List.of());
     }
 
+    /** Creates the call of an immutable, strict set-returning function that the analyzer defines for one query. */
+    public static ResolvedCall ofRows(
+            String name, List<SqlType> argumentTypes, List<Column> columns, SetReturningFunction rows) {
+        FunctionDefinition definition = new FunctionDefinition(
+                new Signature(name, List.of(), 0, false, List.of()),
+                new Declarations.Declaration(FunctionDefinition.Kind.SET_RETURNING, "", "", rows).mayReturnNull());
+        return new ResolvedCall(definition, argumentTypes, columns, List.of(), List.of());
+    }
+
     /** Returns the type of the result, which is a row type if there are several columns. */
     public SqlType resultType() {
         return columns.size() == 1

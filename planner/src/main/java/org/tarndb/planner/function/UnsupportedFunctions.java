@@ -8,10 +8,6 @@ import org.tarndb.storage.error.TarnException;
 final class UnsupportedFunctions {
     /** A name pattern for each feature. */
     private static final Map<String, String> FEATURES = Map.of(
-            "jsonpath",
-            "jsonb_path_(match|\\w+_tz)|@\\?",
-            "SQL/JSON",
-            "json_(array|arrayagg|exists|query|scalar|serialize|value)|jsonb?_object_agg_unique\\w*",
             "geometric types",
             "point|line|lseg|box|polygon|circle",
             "this PostgreSQL function",

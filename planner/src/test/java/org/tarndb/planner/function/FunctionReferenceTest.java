@@ -36,6 +36,7 @@ class FunctionReferenceTest {
             Map.entry("BinaryFunctions", "Binary strings and hashes"),
             Map.entry("ArrayFunctions", "Arrays"),
             Map.entry("JsonFunctions", "JSON"),
+            Map.entry("JsonPathFunctions", "JSON paths"),
             Map.entry("TextSearchOperators", "Text search values"),
             Map.entry("TextSearchFunctions", "Text search parsing"),
             Map.entry("EnumFunctions", "Enums"),

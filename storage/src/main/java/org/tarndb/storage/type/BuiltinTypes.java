@@ -39,8 +39,7 @@ public final class BuiltinTypes {
     private static final Map<String, TypeKind> KINDS = new HashMap<>();
     private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(\\d{1,9}))?\\)");
     private static final Pattern UNSUPPORTED = Pattern.compile("point|line|lseg|box|path|polygon|circle"
-            + "|money|(sql)?xml|jsonpath|pg_lsn|[xct]id"
-            + "|timetz|time with time zone|time_with_timezone"
+            + "|money|(sql)?xml|pg_lsn|[xct]id"
             + "|regdictionary|(int2|oid)vector|aclitem");
 
     static {
@@ -73,6 +72,7 @@ public final class BuiltinTypes {
                 "char large object",
                 "character large object");
         define(TypeKind.BYTEA, "binary", "varbinary", "binary varying", "longvarbinary", "blob", "binary large object");
+        define(TypeKind.TIME_WITH_TIME_ZONE, "time_with_timezone");
         define(TypeKind.TIMESTAMP_WITH_TIME_ZONE, "timestamp_with_timezone");
         define(TypeKind.INTERVAL, INTERVAL_NAMES.toArray(String[]::new));
     }

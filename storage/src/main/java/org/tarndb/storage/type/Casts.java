@@ -30,7 +30,16 @@ public final class Casts {
 
     /** Returns whether the result of a cast depends on the session time zone. */
     public static boolean dependsOnZone(SqlType from, SqlType to) {
-        return from.dependsOnZone() != to.dependsOnZone();
+        if (from.kind() == TypeKind.TIME_WITH_TIME_ZONE) {
+            return false;
+        }
+        return from.dependsOnZone() != to.dependsOnZone()
+                || (from.baseType().kind().isDateTime() && to.baseType().kind() == TypeKind.TIME_WITH_TIME_ZONE);
+    }
+
+    /** Returns whether a cast may use the offset that the session time zone has today. */
+    public static boolean dependsOnDate(SqlType from, SqlType to) {
+        return to.baseType().kind() == TypeKind.TIME_WITH_TIME_ZONE && !from.dependsOnZone();
     }
 
     /** Performs an explicit cast with UTC as the session time zone. */
@@ -129,7 +138,7 @@ public final class Casts {
     }
 
     /** Quotes and abbreviates a value for an error message. */
-    static String quote(String text) {
+    public static String quote(String text) {
         return '"' + (text.length() <= MAX_QUOTED_LENGTH ? text : text.substring(0, MAX_QUOTED_LENGTH) + "...") + '"';
     }
 }

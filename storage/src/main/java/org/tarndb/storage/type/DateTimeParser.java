@@ -105,7 +105,7 @@ final class DateTimeParser {
     }
 
     private long special(long timestamp) {
-        require(type.kind() != TypeKind.TIME);
+        require(!type.kind().isTimeOfDay());
         return type.kind() == TypeKind.DATE ? DateTimes.timestampToDate(timestamp) : timestamp;
     }
 
@@ -115,12 +115,8 @@ final class DateTimeParser {
                 readField();
             }
         }
-        if (type.kind() == TypeKind.TIME) {
-            require(time != NO_TIME);
-            if (month != null || !numbers.isEmpty()) {
-                epochDay(); // Validates the date, which is otherwise ignored.
-            }
-            return time;
+        if (type.kind().isTimeOfDay()) {
+            return timeOfDay(sessionZone);
         }
         if (type.kind() == TypeKind.DATE) {
             return epochDay();
@@ -132,12 +128,28 @@ final class DateTimeParser {
         return type.dependsOnZone() ? DateTimes.fromLocal(local, zone == null ? sessionZone : zone) : local;
     }
 
+    /** Returns a time. A date only selects the offset, which a region does not have without one. */
+    private long timeOfDay(ZoneId sessionZone) {
+        boolean dated = month != null || !numbers.isEmpty();
+        require(time != NO_TIME);
+        require(dated || zone == null || zone.getRules().isFixedOffset());
+        long day = dated ? epochDay() : 0;
+        if (type.kind() == TypeKind.TIME) {
+            return time;
+        }
+        day = dated ? day : ZonedTimeType.today(sessionZone);
+        if (zoneName != null) {
+            zone = TimeZones.find(zoneName, sessionZone, DateTimes.dateToTimestamp(day) + time);
+        }
+        return ZonedTimes.ofLocal(time, day, zone == null ? sessionZone : zone);
+    }
+
     private void readField() {
         if (accept(DATE)) {
             List.of(token.group(1), token.group(3), token.group(4)).forEach(this::addDateField);
         } else if (accept(MINUTES_SECONDS)) {
             setTime(0, number(1), Double.parseDouble(token.group(2)));
-        } else if (accept(TIME) || ((hasDate() || type.kind() == TypeKind.TIME) && accept(COMPACT_TIME))) {
+        } else if (accept(TIME) || ((hasDate() || type.kind().isTimeOfDay()) && accept(COMPACT_TIME))) {
             setTime(number(1), number(2), token.group(3) == null ? 0 : Double.parseDouble(token.group(3)));
         } else if (accept(OFFSET)) {
             readOffset();
@@ -160,7 +172,10 @@ final class DateTimeParser {
         switch (word) {
             case "ad", "at", "on", "t", "tues", "weds", "thur", "thurs" -> {}
             case "bc" -> beforeChrist = true;
-            case "allballs" -> setTime(0, 0, 0);
+            case "allballs" -> {
+                setTime(0, 0, 0);
+                setZone(ZoneOffset.UTC);
+            }
             case "am", "pm" -> {
                 require(time != NO_TIME);
                 if (time >= 13 * MICROS_PER_HOUR) {
@@ -177,6 +192,7 @@ final class DateTimeParser {
                 if (findName(Month.values(), word) != null) {
                     addDateField(word);
                 } else if (findName(DayOfWeek.values(), word) == null) {
+                    require(!word.matches("[dhmsy]\\d.*")); // A unit, not the name of a POSIX zone.
                     setZone(word.contains("/") ? TimeZones.forSession(word) : TimeZones.find(word, ZoneOffset.UTC, 0));
                     zoneName = word;
                 }

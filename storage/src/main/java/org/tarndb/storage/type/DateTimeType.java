@@ -53,7 +53,7 @@ final class DateTimeType extends LongType {
                 + DateTimes.pad(date.getDayOfMonth(), 2) + time + (year > 0 ? "" : " BC");
     }
 
-    private static String formatOffset(long micros) {
+    static String formatOffset(long micros) {
         String text = DateTimes.formatTime(micros);
         while (text.endsWith(":00")) {
             text = text.substring(0, text.lastIndexOf(':'));
@@ -72,6 +72,9 @@ final class DateTimeType extends LongType {
     Object convert(Object value, SqlType from, ZoneId zone) {
         if (from.kind() == kind()) {
             return value;
+        }
+        if (from.kind() == TypeKind.TIME_WITH_TIME_ZONE) {
+            return ZonedTimes.localMicros((Long) value);
         }
         long local = switch (from.kind()) {
             case DATE -> DateTimes.dateToTimestamp((Long) value);

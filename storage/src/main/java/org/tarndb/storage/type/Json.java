@@ -1,6 +1,7 @@
 package org.tarndb.storage.type;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -98,7 +99,8 @@ public sealed interface Json {
 
         @Override
         public int hashCode() {
-            return value.stripTrailingZeros().hashCode();
+            // Rounding limits the quadratic cost of removing zeros.
+            return value.round(MathContext.DECIMAL128).stripTrailingZeros().hashCode();
         }
 
         @Override

@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Json.JsonArray;
@@ -95,6 +97,28 @@ public final class JsonText {
         read(text, JsonParser::skipChildren);
     }
 
+    /**
+     * Returns whether no object at any level has a key twice.
+     *
+     * @throws TarnException INVALID_TEXT_REPRESENTATION if the text is malformed
+     */
+    public static boolean hasUniqueKeys(String text) {
+        return read(text, parser -> hasUniqueKeys(parser, new TreeSize(MAX_TREE_BYTES)));
+    }
+
+    private static boolean hasUniqueKeys(JsonParser parser, TreeSize size) throws IOException {
+        boolean unique = true;
+        if (parser.currentToken().isStructStart()) {
+            Set<String> keys = new HashSet<>();
+            while (!parser.nextToken().isStructEnd()) {
+                boolean key = parser.currentToken() == JsonToken.FIELD_NAME;
+                size.add(key ? NODE_BYTES : 0);
+                unique &= key ? keys.add(parser.currentName()) : hasUniqueKeys(parser, size);
+            }
+        }
+        return unique;
+    }
+
     static Json parse(String text) {
         return read(text, parser -> readValue(parser, new TreeSize(MAX_TREE_BYTES)));
     }
@@ -148,12 +172,17 @@ public final class JsonText {
     }
 
     private static String checkString(String text) {
+        return checkString(text, SqlType.JSON);
+    }
+
+    /** Returns a string of a JSON value or a path, unless it has a character that cannot be stored. */
+    static String checkString(String text, SqlType type) {
         if (text.indexOf(0) >= 0) {
             throw new TarnException(ErrorCode.UNTRANSLATABLE_CHARACTER, "unsupported Unicode escape sequence")
                     .withDetail("A jsonb string cannot contain the character U+0000.");
         }
         if (Utf8.indexOfLoneSurrogate(text) >= 0) {
-            throw SqlType.JSON.invalidInput(text).withDetail("The string contains an unpaired Unicode surrogate.");
+            throw type.invalidInput(text).withDetail("The string contains an unpaired Unicode surrogate.");
         }
         return text;
     }

@@ -42,12 +42,14 @@ public abstract class SqlType {
     public static final SqlType BYTEA = of(TypeKind.BYTEA);
     public static final SqlType DATE = of(TypeKind.DATE);
     public static final SqlType TIME = of(TypeKind.TIME);
+    public static final SqlType TIME_TZ = of(TypeKind.TIME_WITH_TIME_ZONE);
     public static final SqlType TIMESTAMP = of(TypeKind.TIMESTAMP);
     public static final SqlType TIMESTAMP_TZ = of(TypeKind.TIMESTAMP_WITH_TIME_ZONE);
     public static final SqlType INTERVAL = of(TypeKind.INTERVAL);
     public static final SqlType UUID = of(TypeKind.UUID);
     public static final SqlType JSON = of(TypeKind.JSON);
     public static final SqlType JSONB = of(TypeKind.JSONB);
+    public static final SqlType JSONPATH = of(TypeKind.JSONPATH);
     public static final SqlType REFCURSOR = of(TypeKind.REFCURSOR);
     public static final SqlType VOID = of(TypeKind.VOID);
     public static final SqlType UNKNOWN = of(TypeKind.UNKNOWN);
@@ -154,6 +156,7 @@ public abstract class SqlType {
             case VARCHAR, TEXT, UNKNOWN -> new TextType(kind, precision, scale);
             case BYTEA -> new ByteaType(precision);
             case DATE, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> new DateTimeType(kind, precision);
+            case TIME_WITH_TIME_ZONE -> new ZonedTimeType(precision);
             case INTERVAL -> new IntervalType(precision, scale);
             case BIT, VARBIT -> new BitType(kind, precision);
             case INET, CIDR -> new InetType(kind);
@@ -175,6 +178,7 @@ public abstract class SqlType {
             case REFCURSOR, VOID -> new OpaqueTextType(kind);
             case JSON -> new JsonType();
             case JSONB -> new JsonbType();
+            case JSONPATH -> new JsonPathType();
             case TSVECTOR -> new TsVectorType();
             case TSQUERY -> new TsQueryType();
             case REGCONFIG -> new RegconfigType();

@@ -32,6 +32,8 @@ public enum TypeKind {
     DATE("date", "date", LONG, 'D', 1082, 1182, 4),
     /** {@code Long}: microseconds since midnight, up to and including 24:00. */
     TIME("time without time zone", "time", LONG, 'D', 1083, 1183, 8),
+    /** {@code Long}: see {@link ZonedTimes}. */
+    TIME_WITH_TIME_ZONE("time with time zone", "timetz", LONG, 'D', 1266, 1270, 12),
     /** {@code Long}: microseconds since 1970-01-01 00:00. */
     TIMESTAMP("timestamp without time zone", "timestamp", LONG, 'D', 1114, 1115, 8),
     /** {@code Long}: microseconds since 1970-01-01 00:00 UTC. */
@@ -73,6 +75,8 @@ public enum TypeKind {
     VOID("void", "void", OBJECT, 'P', 2278, 0, 4),
     /** {@link Json}. */
     JSONB("jsonb", "jsonb", OBJECT, 'U', 3802, 3807, -1),
+    /** {@link JsonPath}. */
+    JSONPATH("jsonpath", "jsonpath", OBJECT, 'U', 4072, 4073, -1),
     /** {@link TsVector}. */
     TSVECTOR("tsvector", "tsvector", OBJECT, 'U', 3614, 3643, -1),
     /** {@link TsQuery}. */
@@ -174,8 +178,13 @@ public enum TypeKind {
         return this == DATE || this == TIMESTAMP || this == TIMESTAMP_WITH_TIME_ZONE;
     }
 
+    /** Returns whether this is TIME, with or without a time zone. */
+    public boolean isTimeOfDay() {
+        return this == TIME || this == TIME_WITH_TIME_ZONE;
+    }
+
     /** Returns whether the precision of this type counts the digits of fractional seconds. */
     public boolean hasFractionalSeconds() {
-        return this == TIME || this == TIMESTAMP || this == TIMESTAMP_WITH_TIME_ZONE || this == INTERVAL;
+        return isTimeOfDay() || this == TIMESTAMP || this == TIMESTAMP_WITH_TIME_ZONE || this == INTERVAL;
     }
 }

@@ -20,6 +20,7 @@ import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.ZonedTimes;
 
 /** A generator of random values in internal form for every SQL type, biased toward boundary and adjacent values. */
 public final class RandomValues {
@@ -95,6 +96,9 @@ public final class RandomValues {
             case INTEGER, DATE -> integer(32);
             case BIGINT, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> integer(64);
             case TIME -> Math.floorMod(random.nextLong(), 86_400_000_000_000L);
+            case TIME_WITH_TIME_ZONE ->
+                ZonedTimes.of(random.nextInt(25) * 3_600_000_000L, random.nextInt(-15, 16) * 3600L + random.nextInt(2));
+            case JSONPATH -> type.parse("$.a[" + random.nextInt(3) + "] ? (@ > 1.0)", ZoneOffset.UTC);
             case REAL -> (double) (float) floating();
             case DOUBLE_PRECISION -> floating();
             case DECIMAL -> random.nextInt(8) == 0 ? nonFinite(type) : decimal(type);

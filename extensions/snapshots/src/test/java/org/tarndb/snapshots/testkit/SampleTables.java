@@ -21,6 +21,7 @@ import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.ZonedTimes;
 
 /** Sample tables and values that cover every SQL type. */
 public final class SampleTables {
@@ -62,6 +63,7 @@ public final class SampleTables {
                 SqlType.UUID,
                 SqlType.INTERVAL,
                 SqlType.JSONB,
+                SqlType.TIME_TZ,
                 SqlType.array(SqlType.TEXT),
                 SqlType.array(SqlType.REAL));
     }
@@ -130,6 +132,7 @@ public final class SampleTables {
                         roundDown((MAX_DAY + 1) * DateTimes.MICROS_PER_DAY - 1, type),
                         roundDown(-1L, type));
             case INTERVAL -> parseAll(type, "0", "1 month", "30 days", "-1 year 2 days -00:00:00.000001");
+            case TIME_WITH_TIME_ZONE -> parseAll(type, "00:00+15:59:59", "24:00-15:59:59", "12:00Z", "13:00+01");
             case JSONB -> parseAll(type, "null", "[]", "1.0", "1.00", "{\"a\": [\"\\n\"]}");
             case ARRAY -> List.of(List.of(), Collections.singletonList(null), edges(type.element()));
             case UUID -> List.of(new UUID(0, 0), new UUID(-1, -1), new UUID(Long.MIN_VALUE, 1));
@@ -161,6 +164,8 @@ public final class SampleTables {
             case TIME -> roundDown((long) (random.nextDouble() * DateTimes.MICROS_PER_DAY), type);
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> roundDown(random.nextInt() * 1_000_001L, type);
             case INTERVAL -> new Interval(random.nextInt(), random.nextInt(), random.nextLong());
+            case TIME_WITH_TIME_ZONE ->
+                ZonedTimes.of(random.nextLong(DateTimes.MICROS_PER_DAY), random.nextInt(-50_000, 50_000));
             case JSONB -> Json.parse("{\"n\": " + random.nextInt() + "}");
             case ARRAY -> Arrays.asList(value(type.element(), random), value(type.element(), random));
             case UUID -> new UUID(random.nextLong(), random.nextLong());

@@ -24,6 +24,7 @@ public sealed interface Expression extends Node
                 IsDistinctFrom,
                 IsNull,
                 IsTruth,
+                JsonExpression,
                 Like,
                 Literal,
                 LogicalExpression,

@@ -42,6 +42,8 @@ public interface ExpressionVisitor<R extends @Nullable Object> {
 
     R visitIsTruth(IsTruth node);
 
+    R visitJsonExpression(JsonExpression node);
+
     R visitLike(Like node);
 
     R visitLiteral(Literal node);

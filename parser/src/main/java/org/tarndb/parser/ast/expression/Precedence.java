@@ -46,7 +46,10 @@ public final class Precedence {
         if (expression instanceof BinaryExpression binary) {
             return ofInfix(binary.operator());
         }
-        if (expression instanceof IsNull || expression instanceof IsTruth || expression instanceof IsDistinctFrom) {
+        if (expression instanceof IsNull
+                || expression instanceof IsTruth
+                || expression instanceof IsDistinctFrom
+                || expression instanceof JsonExpression.IsJson) {
             return TRUTH_TEST;
         }
         if (expression instanceof Comparison

@@ -7,7 +7,7 @@ import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 
 /** An item of a FROM clause. */
-public sealed interface TableReference extends Node permits DerivedTable, Join, NamedTable, TableFunction {
+public sealed interface TableReference extends Node permits DerivedTable, Join, JsonTable, NamedTable, TableFunction {
 
     <R extends @Nullable Object> R accept(TableReferenceVisitor<R> visitor);
 

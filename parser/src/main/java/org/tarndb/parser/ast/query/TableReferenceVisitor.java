@@ -8,6 +8,8 @@ public interface TableReferenceVisitor<R extends @Nullable Object> {
 
     R visitJoin(Join node);
 
+    R visitJsonTable(JsonTable node);
+
     R visitNamedTable(NamedTable node);
 
     R visitTableFunction(TableFunction node);

@@ -5,6 +5,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.NamedArgument;
 import org.tarndb.parser.ast.query.SortItem;
@@ -40,7 +41,7 @@ final class CallBinder {
     BoundCall bind(FunctionCall node, CallKind kind) {
         ExpressionBinder binder = argumentScope(kind).binder();
         RoutineBinder stored = node.withinGroup().isEmpty() ? RoutineBinder.of(context, node) : null;
-        List<Expr> arguments = binder.bindOperands(stored == null ? node.arguments() : RoutineBinder.values(node));
+        List<Expr> arguments = binder.bindOperands(RoutineBinder.values(node));
         RoutineBinder.Bound routine = stored == null ? null : stored.bind(arguments, false);
         if (routine != null && !routine.routine().definition().isAggregate()) {
             checkClauses(node, routine.call().definition().kind());
@@ -48,7 +49,15 @@ final class CallBinder {
             return new BoundCall(
                     kind, routine.call(), routine.arguments(), false, List.of(), null, null, false, null, 0);
         }
-        node.arguments().stream().filter(NamedArgument.class::isInstance).forEach(binder::bindOperand); // Rejects them.
+        List<String> names = new ArrayList<>();
+        for (Expression argument : node.arguments()) {
+            if (argument instanceof NamedArgument named) {
+                if (kind != CallKind.SET_RETURNING || named.name() == null || named.variadic()) {
+                    throw StatementErrors.unsupported("a named argument of this function", named);
+                }
+                names.add(named.name().text());
+            }
+        }
         if (kind == CallKind.GROUPING) {
             BindContext.checkLimit(arguments.size(), Integer.SIZE - 1, "arguments of GROUPING");
             return new BoundCall(kind, null, arguments, false, List.of(), null, null, false, null, 0);
@@ -62,7 +71,7 @@ final class CallBinder {
                         .map(value -> OutputColumn.of("", value))
                         .toList()));
         ResolvedCall function = routine == null
-                ? context.resolve(node.name(), inputs, List.of())
+                ? context.resolve(node.name(), inputs, names)
                 : context.resolve("array_agg", inputs);
         checkClauses(node, function.definition().kind());
         // A hypothetical-set aggregate, such as rank(5) WITHIN GROUP (...), shares its name with a window function.

@@ -14,8 +14,10 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.Join;
+import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.TableFunction;
@@ -237,6 +239,13 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             }
         }
         return FromItem.of(query, alias, null, node, rowType, environment);
+    }
+
+    @Override
+    public FromItem visitJsonTable(JsonTable node) {
+        TableAlias alias =
+                FromItem.alias(node.alias(), QualifiedName.of(new Identifier("json_table", false, node.position())));
+        return FromItem.of(new JsonTableAnalyzer(lateral, node).analyze(), alias, null, node, environment);
     }
 
     @Override

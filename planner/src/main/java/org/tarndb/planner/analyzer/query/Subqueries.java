@@ -484,6 +484,17 @@ final class Subqueries {
         }
 
         @Override
+        public Expr rows() {
+            Expr row = RowScope.rowOf(query.columns());
+            return define(
+                    Kind.ARRAY,
+                    project(query.input(), List.of(row)),
+                    SqlType.array(row.type()),
+                    List.of(),
+                    Literal.TRUE);
+        }
+
+        @Override
         public Expr any(List<Expr> operands, Expr test) {
             return define(Kind.ANY, rel(), SqlType.BOOLEAN, operands, test);
         }

@@ -133,7 +133,7 @@ final class WindowBinder {
             case SMALLINT, INTEGER, BIGINT -> SqlType.BIGINT;
             case DECIMAL -> SqlType.NUMERIC;
             case REAL, DOUBLE_PRECISION -> SqlType.DOUBLE;
-            case DATE, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE, INTERVAL -> SqlType.INTERVAL;
+            case DATE, TIME, TIME_WITH_TIME_ZONE, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE, INTERVAL -> SqlType.INTERVAL;
             default -> null;
         };
     }

@@ -145,7 +145,7 @@ final class Fragment {
     /** Declares the type to which the value of the expression is converted, and returns this fragment. */
     Fragment assignedTo(@Nullable Converter target) {
         TypeKind kind = target == null ? TypeKind.UNKNOWN : target.type().kind();
-        literalType = target != null && (kind.isDateTime() || kind == TypeKind.TIME) ? target.type() : null;
+        literalType = target != null && (kind.isDateTime() || kind.isTimeOfDay()) ? target.type() : null;
         return this;
     }
 

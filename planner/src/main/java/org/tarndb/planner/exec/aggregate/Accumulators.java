@@ -64,8 +64,15 @@ public final class Accumulators {
             case BIT_XOR -> bitwise(types.get(0), memory, (a, b) -> a ^ b);
             case RANGE_INTERSECT_AGG ->
                 new ObjectReduction(types.get(0), (a, b) -> ((Multirange) a).intersect((Multirange) b), memory);
-            case STRING_AGG, RANGE_AGG, ARRAY_AGG, JSON_AGG, JSON_AGG_STRICT, JSON_OBJECT_AGG, JSON_OBJECT_AGG_STRICT ->
-                new CollectingAccumulator(call, inputTypes, context);
+            case STRING_AGG,
+                    RANGE_AGG,
+                    ARRAY_AGG,
+                    JSON_AGG,
+                    JSON_AGG_STRICT,
+                    JSON_OBJECT_AGG,
+                    JSON_OBJECT_AGG_STRICT,
+                    JSON_OBJECT_AGG_UNIQUE,
+                    JSON_OBJECT_AGG_UNIQUE_STRICT -> new CollectingAccumulator(call, inputTypes, context);
             case PERCENTILE_CONT,
                     PERCENTILE_DISC,
                     MODE,

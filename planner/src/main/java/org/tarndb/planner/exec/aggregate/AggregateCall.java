@@ -53,6 +53,8 @@ public record AggregateCall(
                     JSON_AGG_STRICT,
                     JSON_OBJECT_AGG,
                     JSON_OBJECT_AGG_STRICT,
+                    JSON_OBJECT_AGG_UNIQUE,
+                    JSON_OBJECT_AGG_UNIQUE_STRICT,
                     PERCENTILE_CONT,
                     PERCENTILE_DISC,
                     MODE,

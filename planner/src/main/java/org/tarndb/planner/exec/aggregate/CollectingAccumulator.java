@@ -41,8 +41,10 @@ final class CollectingAccumulator extends BufferingAccumulator {
             case RANGE_AGG -> union(rows);
             case JSON_AGG -> jsonArray(rows, false);
             case JSON_AGG_STRICT -> jsonArray(rows, true);
-            case JSON_OBJECT_AGG -> jsonObject(rows, false);
-            case JSON_OBJECT_AGG_STRICT -> jsonObject(rows, true);
+            case JSON_OBJECT_AGG -> jsonObject(rows, false, false);
+            case JSON_OBJECT_AGG_STRICT -> jsonObject(rows, true, false);
+            case JSON_OBJECT_AGG_UNIQUE -> jsonObject(rows, false, true);
+            case JSON_OBJECT_AGG_UNIQUE_STRICT -> jsonObject(rows, true, true);
             default -> array(rows);
         };
     }
@@ -76,24 +78,23 @@ final class CollectingAccumulator extends BufferingAccumulator {
     }
 
     private Object jsonArray(List<@Nullable Object[]> rows, boolean strict) {
-        JsonWriter out = new JsonWriter(new Arguments(types, call.type(), context)).add("[");
-        boolean first = true;
-        for (@Nullable Object[] row : rows) {
-            if (!strict || row[0] != null) {
-                // PostgreSQL starts a new line for each row or array.
-                out.add(first ? "" : row[0] instanceof List ? ", \n " : ", ").value(row[0], types.get(0));
-                first = false;
-            }
-        }
-        return out.add("]").result();
+        List<@Nullable Object> values =
+                rows.stream().<@Nullable Object>map(row -> row[0]).toList();
+        return new JsonWriter(new Arguments(types, call.type(), context))
+                .aggregate(values, types.get(0), strict)
+                .result();
     }
+
     /** Builds an object. As in PostgreSQL, a strict jsonb result omits JSON nulls as well as NULL values. */
-    private Object jsonObject(List<@Nullable Object[]> rows, boolean strict) {
+    private Object jsonObject(List<@Nullable Object[]> rows, boolean strict, boolean unique) {
         JsonWriter out = new JsonWriter(new Arguments(types, call.type(), context)).add("{ ");
         String separator = "";
         for (@Nullable Object[] row : rows) {
+            if (unique) {
+                out.requireUnique(row[0], types.get(0));
+            }
             boolean isNull = row[1] == null || (call.type().kind() == TypeKind.JSONB && Json.NULL.equals(row[1]));
-            if (!strict || !isNull) {
+            if (!strict || !isNull || row[0] == null) {
                 out.add(separator).key(row[0], types.get(0)).value(row[1], types.get(1));
                 separator = ", ";
             }

@@ -22,6 +22,7 @@ import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.ZonedTimes;
 
 /**
  * The window frame boundaries for the rows of one partition. A frame consists of the rows from {@link #start}
@@ -184,10 +185,12 @@ final class FrameBounds {
             SqlType keyType = plan.input().outputTypes().get(key.column());
             boolean following = bound.kind() == WindowFrame.BoundKind.FOLLOWING;
             Expr distance = offset.source();
-            if (keyType.kind() == TypeKind.TIME) {
+            if (keyType.kind().isTimeOfDay()) {
                 // A bound must not wrap around at midnight, so times are treated as timestamps on the first day.
+                long micros = ((Interval) value).micros();
+                micros = keyType.kind() == TypeKind.TIME ? micros : ZonedTimes.distance(micros);
                 keyType = SqlType.TIMESTAMP;
-                distance = new Literal(SqlType.INTERVAL, Interval.ofMicros(((Interval) value).micros()));
+                distance = new Literal(SqlType.INTERVAL, Interval.ofMicros(micros));
             }
             Expr column = new ColumnRef(0, keyType, true);
             if (keyType.kind().isInteger()) {

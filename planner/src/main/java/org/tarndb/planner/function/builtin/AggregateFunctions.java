@@ -84,6 +84,14 @@ final class AggregateFunctions implements FunctionLibrary {
                 JsonFunctions.both("json_object_agg_strict(key any, value any) -> json"),
                 "Collects the pairs with non-null values into a JSON object.",
                 AggregateFunction.JSON_OBJECT_AGG_STRICT);
+        d.aggregate(
+                JsonFunctions.both("json_object_agg_unique(key any, value any) -> json"),
+                "Collects all pairs into a JSON object, and rejects duplicate keys.",
+                AggregateFunction.JSON_OBJECT_AGG_UNIQUE);
+        d.aggregate(
+                JsonFunctions.both("json_object_agg_unique_strict(key any, value any) -> json"),
+                "Collects the pairs with non-null values into a JSON object, and rejects duplicate keys.",
+                AggregateFunction.JSON_OBJECT_AGG_UNIQUE_STRICT);
     }
 
     private static void declareStatistics(Declarations d) {
@@ -193,7 +201,8 @@ final class AggregateFunctions implements FunctionLibrary {
     }
 
     private static String extremum(String name) {
-        return name + "(T) -> T for smallint, integer, bigint, numeric, real, float8, text, bpchar, bytea, date, time,"
+        return name
+                + "(T) -> T for smallint, integer, bigint, numeric, real, float8, text, bpchar, bytea, date, time, timetz,"
                 + " timestamp, timestamptz, interval, inet, anyenum, anyarray, record";
     }
 }

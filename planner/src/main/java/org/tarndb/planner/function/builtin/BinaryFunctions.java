@@ -17,9 +17,9 @@ import java.util.zip.Checksum;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
-import org.tarndb.planner.function.pattern.LikePattern;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.pattern.LikePattern;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 

@@ -31,6 +31,7 @@ public final class BuiltinFunctions {
             new NetworkFunctions(),
             new ArrayFunctions(),
             new JsonFunctions(),
+            new JsonPathFunctions(),
             new EnumFunctions(),
             new TextSearchOperators(),
             new TextSearchFunctions(),

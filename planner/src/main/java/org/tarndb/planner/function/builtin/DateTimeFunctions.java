@@ -29,6 +29,7 @@ import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TimeZones;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.ZonedTimes;
 
 /** The operators and functions on dates, times and intervals. */
 final class DateTimeFunctions implements FunctionLibrary {
@@ -61,15 +62,23 @@ final class DateTimeFunctions implements FunctionLibrary {
                 "Combines a date and a time.",
                 a -> plus(a, 1, Interval.ofMicros(a.integer(0))));
         d.scalar(
-                "+(T, interval) -> timestamp for date, timestamp; +(time, interval) -> time",
+                "+(date, timetz) -> timestamptz",
+                "Combines a date and a time.",
+                a -> atTime(a.integer(0), a.integer(1)));
+        d.scalar(
+                "+(timetz, date) -> timestamptz",
+                "Combines a date and a time.",
+                a -> atTime(a.integer(1), a.integer(0)));
+        d.scalar(
+                "+(T, interval) -> timestamp for date, timestamp; +(T, interval) -> T for time, timetz",
                 "Adds an interval.",
                 a -> plus(a, 0, a.interval(1)));
         d.scalar(
-                "+(interval, T) -> timestamp for date, timestamp; +(interval, time) -> time",
+                "+(interval, T) -> timestamp for date, timestamp; +(interval, T) -> T for time, timetz",
                 "Adds an interval.",
                 a -> plus(a, 1, a.interval(0)));
         d.scalar(
-                "-(T, interval) -> timestamp for date, timestamp; -(time, interval) -> time",
+                "-(T, interval) -> timestamp for date, timestamp; -(T, interval) -> T for time, timetz",
                 "Subtracts an interval.",
                 a -> plus(a, 0, a.interval(1).negate()));
         d.scalar(
@@ -150,7 +159,7 @@ final class DateTimeFunctions implements FunctionLibrary {
                         a -> age(DateTimeUnit.DAY.truncate(SystemFunctions.localNow(a)), local(a, 0)))
                 .stable(Input.CLOCK);
         String periods = Stream.of("T, T, T, T", "T, interval, T, interval", "T, T, T, interval", "T, interval, T, T")
-                .map(parameters -> "overlaps(" + parameters + ") -> boolean for time, timestamp, timestamptz")
+                .map(parameters -> "overlaps(" + parameters + ") -> boolean for time, timetz, timestamp, timestamptz")
                 .collect(Collectors.joining("; "));
         d.scalar(periods, "Implements `(start, end) OVERLAPS (start, end)`.", DateTimeFunctions::overlaps)
                 .acceptsNulls()
@@ -158,7 +167,7 @@ final class DateTimeFunctions implements FunctionLibrary {
     }
 
     private static void fields(Declarations d) {
-        String types = "date, time, timestamp, interval";
+        String types = "date, time, timetz, timestamp, interval";
         zoned(
                         d,
                         "extract(unit text, T) -> numeric",
@@ -222,6 +231,17 @@ final class DateTimeFunctions implements FunctionLibrary {
                 "timezone(zone T, timestamp) -> timestamptz for text, interval",
                 "Implements `AT TIME ZONE`.",
                 a -> DateTimes.fromLocal(a.integer(1), zone(a, 0, a.integer(1))));
+        d.scalar(
+                "timezone(zone interval, timetz) -> timetz",
+                "Implements `AT TIME ZONE`.",
+                a -> ZonedTimes.withOffset(a.integer(1), offsetSeconds(a.interval(0))));
+        d.scalar(
+                        "timezone(zone text, timetz) -> timetz",
+                        "Implements `AT TIME ZONE`, with the zone's current offset.",
+                        a -> withCurrentOffset(a, zone(a, 0, SystemFunctions.now(a))))
+                .stable(Input.CLOCK);
+        d.scalar("timezone(timetz) -> timetz", "Implements `AT LOCAL`.", a -> withCurrentOffset(a, a.zone()))
+                .stable(Input.CLOCK);
         d.scalar("timezone(timestamptz) -> timestamp", "Implements `AT LOCAL`.", a -> local(a, 0))
                 .stable(Input.TIME_ZONE);
         d.scalar(
@@ -257,15 +277,30 @@ final class DateTimeFunctions implements FunctionLibrary {
     }
 
     private static ZoneId zone(Arguments a, int index, long time) {
-        if (!(a.value(index) instanceof Interval offset)) {
-            return TimeZones.forValue(a.text(index), a.zone(), time);
-        }
+        return a.value(index) instanceof Interval offset
+                ? ZoneOffset.ofTotalSeconds(Math.toIntExact(offsetSeconds(offset)))
+                : TimeZones.forValue(a.text(index), a.zone(), time);
+    }
+
+    private static long offsetSeconds(Interval offset) {
         if (offset.months() != 0 || offset.days() != 0) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE,
                     "interval time zone \"" + offset + "\" must not include months or days");
         }
-        return ZoneOffset.ofTotalSeconds(Math.toIntExact(offset.micros() / MICROS_PER_SECOND));
+        return offset.micros() / MICROS_PER_SECOND;
+    }
+
+    private static long withCurrentOffset(Arguments a, ZoneId zone) {
+        long now = ZonedTimes.ofInstant(SystemFunctions.now(a), zone);
+        return ZonedTimes.withOffset(a.integer(a.count() - 1), ZonedTimes.offsetSeconds(now));
+    }
+
+    private static long atTime(long date, long zonedTime) {
+        long midnight = DateTimes.dateToTimestamp(date);
+        return DateTimes.isFinite(midnight)
+                ? DateTimes.checkMicros(midnight + ZonedTimes.utcMicros(zonedTime))
+                : midnight;
     }
 
     /** Converts a date or timestamp argument to a timestamp without time zone. */
@@ -295,10 +330,18 @@ final class DateTimeFunctions implements FunctionLibrary {
 
     private static long plus(Arguments a, int index, Interval interval) {
         return switch (a.type(index).kind()) {
-            case TIME -> Math.floorMod(a.integer(index) + interval.micros() % MICROS_PER_DAY, MICROS_PER_DAY);
+            case TIME -> plusTime(a.integer(index), interval);
+            case TIME_WITH_TIME_ZONE ->
+                ZonedTimes.of(
+                        plusTime(ZonedTimes.localMicros(a.integer(index)), interval),
+                        ZonedTimes.offsetSeconds(a.integer(index)));
             case TIMESTAMP_WITH_TIME_ZONE -> interval.addTo(a.integer(index), a.zone());
             default -> interval.addTo(local(a, index));
         };
+    }
+
+    private static long plusTime(long time, Interval interval) {
+        return Math.floorMod(time + interval.micros() % MICROS_PER_DAY, MICROS_PER_DAY);
     }
 
     private static long unitsBetween(Arguments a) {
@@ -378,6 +421,7 @@ final class DateTimeFunctions implements FunctionLibrary {
         return switch (a.type(1).kind()) {
             case INTERVAL -> unit(a).ofInterval(a.interval(1));
             case TIME -> unit(a).ofTime(a.integer(1), SqlType.TIME);
+            case TIME_WITH_TIME_ZONE -> unit(a).ofZonedTime(a.integer(1));
             case TIMESTAMP_WITH_TIME_ZONE -> unit(a).ofInstant(a.integer(1), a.zone());
             default -> unit(a).ofTimestamp(local(a, 1));
         };

@@ -21,6 +21,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.ZonedTimes;
 
 /** The units of {@code extract} and {@code date_trunc}. There is no year 0: the year before 1 is -1. */
 enum DateTimeUnit {
@@ -153,6 +154,17 @@ enum DateTimeUnit {
             case TIMEZONE_HOUR -> HOUR.ofTime(local - instant, SqlType.TIME);
             case TIMEZONE_MINUTE -> MINUTE.ofTime(local - instant, SqlType.TIME);
             default -> ofTimestamp(this == EPOCH ? instant : local);
+        };
+    }
+
+    BigDecimal ofZonedTime(long time) {
+        int offset = ZonedTimes.offsetSeconds(time);
+        return switch (this) {
+            case TIMEZONE -> BigDecimal.valueOf(offset);
+            case TIMEZONE_HOUR -> BigDecimal.valueOf(offset / 3600);
+            case TIMEZONE_MINUTE -> BigDecimal.valueOf(offset / 60 % 60);
+            default ->
+                ofTime(this == EPOCH ? ZonedTimes.utcMicros(time) : ZonedTimes.localMicros(time), SqlType.TIME_TZ);
         };
     }
 

@@ -1,5 +1,7 @@
 package org.tarndb.planner.function.builtin;
 
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -18,7 +20,9 @@ import org.tarndb.planner.function.builtin.JsonbOperations.Edit;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Json;
+import org.tarndb.storage.type.JsonText;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -27,11 +31,11 @@ final class JsonFunctions implements FunctionLibrary {
     @Override
     public void declare(Declarations d) {
         declareAccess(d);
-        declarePaths(d);
         declareExpansion(d);
         declareTests(d);
         declareEditing(d);
         declareConstructors(d);
+        declareStandardSyntax(d);
     }
 
     /** Returns a signature for {@code json} together with the same signature for {@code jsonb}. */
@@ -75,31 +79,6 @@ final class JsonFunctions implements FunctionLibrary {
                 "jsonb_pretty(jsonb) -> text",
                 "Returns indented text.",
                 a -> new JsonWriter(a).pretty(jsonb(a, 0), "\n").result());
-    }
-
-    private static void declarePaths(Declarations d) {
-        String parameters = "(target jsonb, path text, vars jsonb = '{}', silent boolean = false)";
-        d.setReturning(
-                "jsonb_path_query" + parameters + " -> setof jsonb",
-                "Returns the items that a path such as `$.lines[*].price` selects.",
-                a -> SeriesFunctions.rows(query(a).stream()));
-        d.scalar(
-                "jsonb_path_query_array" + parameters + " -> jsonb",
-                "Returns the selected items as an array.",
-                a -> new Json.JsonArray(query(a)));
-        d.scalar(
-                        "jsonb_path_query_first" + parameters + " -> jsonb",
-                        "Returns the first selected item.",
-                        a -> query(a).stream().findFirst().orElse(null))
-                .mayReturnNull();
-        d.scalar(
-                "jsonb_path_exists" + parameters + " -> boolean",
-                "Tests whether a path selects any item.",
-                a -> !query(a).isEmpty());
-    }
-
-    private static List<Json> query(Arguments a) {
-        return JsonPath.query(jsonb(a, 0), a.text(1), jsonb(a, 2), a::checkCancelled);
     }
 
     private static void declareExpansion(Declarations d) {
@@ -231,19 +210,88 @@ final class JsonFunctions implements FunctionLibrary {
                                 .nested(a.value(0), a.type(0), a.bool(1) ? ",\n " : ",")
                                 .result())
                 .stable(Input.TIME_ZONE);
-        d.scalar(both("json_build_array([any...]) -> json"), "Builds an array.", JsonFunctions::buildArray)
+        d.scalar(both("json_build_array([any...]) -> json"), "Builds an array.", a -> buildArray(a, 0, false))
                 .neverNull()
                 .stable(Input.TIME_ZONE);
         d.scalar(
                         both("json_build_object([any...]) -> json"),
                         "Builds an object from alternating keys and values.",
-                        JsonFunctions::buildObject)
+                        a -> buildObject(a, 0, false, false))
                 .neverNull()
                 .stable(Input.TIME_ZONE);
         d.scalar(
                 both("json_object(text[]) -> json; json_object(keys text[], values text[]) -> json"),
                 "Builds an object of strings. A single array alternates keys and values, or holds pairs.",
                 JsonFunctions::objectOfText);
+    }
+
+    private static void declareStandardSyntax(Declarations d) {
+        d.scalar(
+                        "json_scalar(any) -> json",
+                        "Converts any value.",
+                        a -> new JsonWriter(a).value(a.value(0), a.type(0)).result())
+                .stable(Input.TIME_ZONE);
+        d.scalar(
+                        both("json_construct_array(absent_on_null boolean, unique_keys boolean [, any...]) -> json"),
+                        "Implements `JSON_ARRAY`.",
+                        a -> buildArray(a, 2, a.bool(0)))
+                .neverNull()
+                .stable(Input.TIME_ZONE);
+        d.scalar(
+                        both("json_construct_object(absent_on_null boolean, unique_keys boolean [, any...]) -> json"),
+                        "Implements `JSON_OBJECT`.",
+                        a -> buildObject(a, 2, a.bool(0), a.bool(1)))
+                .neverNull()
+                .stable(Input.TIME_ZONE);
+        d.scalar(both("json_collect(anyarray) -> json"), "Implements `JSON_ARRAY` of a query.", JsonFunctions::collect)
+                .mayReturnNull()
+                .stable(Input.TIME_ZONE);
+        d.scalar("json_parse(text, unique_keys boolean) -> json", "Implements `JSON` and `FORMAT JSON`.", a -> {
+            if (a.bool(1) && !JsonText.hasUniqueKeys(a.text(0))) {
+                throw new TarnException(ErrorCode.DUPLICATE_JSON_KEY, "duplicate JSON object key value");
+            }
+            return SqlType.JSON.parse(a.text(0), ZoneOffset.UTC);
+        });
+        d.scalar(
+                "json_encode(json) -> text",
+                "Implements `JSON_SERIALIZE`, and `RETURNING` a string type.",
+                a -> a.resultType().kind() == TypeKind.BYTEA
+                        ? Casts.assign(SqlType.TEXT.encode(a.text(0)), SqlType.BYTEA, a.resultType(), ZoneOffset.UTC)
+                        : a.resultType().parse(a.text(0), ZoneOffset.UTC));
+        d.scalar(
+                "is_json(text, type text, unique_keys boolean) -> boolean",
+                "Implements `IS JSON`.",
+                JsonFunctions::isJson);
+    }
+
+    private static @Nullable Object collect(Arguments a) {
+        if (a.type(0).element().kind() != TypeKind.ROW
+                || a.type(0).element().fields().size() != 1) {
+            throw JsonValues.invalid("argument must be an array of rows with one field");
+        }
+        List<@Nullable Object> values = new ArrayList<>();
+        for (Object row : ArrayFunctions.array(a, 0)) {
+            values.add(row == null ? null : SqlType.elements(row).get(0));
+        }
+        return values.isEmpty()
+                ? null
+                : new JsonWriter(a)
+                        .aggregate(values, a.type(0).element().fields().get(0).type(), true)
+                        .result();
+    }
+
+    private static boolean isJson(Arguments a) {
+        String text = a.text(0);
+        try {
+            SqlType.JSON.parse(text, ZoneOffset.UTC);
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.INVALID_TEXT_REPRESENTATION) {
+                throw e;
+            }
+            return false;
+        }
+        String type = JsonValues.isScalar(text) ? "scalar" : JsonValues.typeName(text);
+        return (a.text(1).equals("value") || a.text(1).equals(type)) && (!a.bool(2) || JsonText.hasUniqueKeys(text));
     }
 
     private static Json jsonb(Arguments a, int index) {
@@ -340,22 +388,33 @@ final class JsonFunctions implements FunctionLibrary {
         };
     }
 
-    private static Object buildArray(Arguments a) {
+    private static Object buildArray(Arguments a, int first, boolean absentOnNull) {
         JsonWriter out = new JsonWriter(a).add("[");
-        for (int i = 0; i < a.count(); i++) {
-            out.add(i == 0 ? "" : ", ").value(a.get(i), a.type(i));
+        String separator = "";
+        for (int i = first; i < a.count(); i++) {
+            if (!absentOnNull || !a.isNull(i)) {
+                out.add(separator).value(a.get(i), a.type(i));
+                separator = ", ";
+            }
         }
         return out.add("]").result();
     }
 
-    private static Object buildObject(Arguments a) {
+    private static Object buildObject(Arguments a, int first, boolean absentOnNull, boolean uniqueKeys) {
         if (a.count() % 2 != 0) {
             throw JsonValues.invalid("argument list must have even number of elements")
                     .withHint("The arguments must alternate keys and values.");
         }
         JsonWriter out = new JsonWriter(a).add("{");
-        for (int i = 0; i < a.count(); i += 2) {
-            out.add(i == 0 ? "" : ", ").key(a.get(i), a.type(i)).value(a.get(i + 1), a.type(i + 1));
+        String separator = "";
+        for (int i = first; i < a.count(); i += 2) {
+            if (uniqueKeys) {
+                out.requireUnique(a.get(i), a.type(i));
+            }
+            if (!absentOnNull || !a.isNull(i + 1) || (uniqueKeys && a.isNull(i))) {
+                out.add(separator).key(a.get(i), a.type(i)).value(a.get(i + 1), a.type(i + 1));
+                separator = ", ";
+            }
         }
         return out.add("}").result();
     }

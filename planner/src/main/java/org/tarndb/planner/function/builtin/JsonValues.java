@@ -25,7 +25,7 @@ import org.tarndb.storage.type.TypeKind;
  * Read access to the values of both JSON types. A {@code jsonb} value is a {@link Json} tree. A {@code json} value is a
  * string, and its parts keep their original text.
  */
-final class JsonValues {
+public final class JsonValues {
     private static final Pattern INTEGER = Pattern.compile("\\s*[-+]?\\d{1,10}");
 
     private JsonValues() {}
@@ -134,6 +134,19 @@ final class JsonValues {
             fields.add(member == null ? old : toSql(member, field.type(), old, zone));
         }
         return fields;
+    }
+
+    /** Converts the result of JSON_QUERY. A string keeps its quotes, and JSON null does not become NULL. */
+    public static @Nullable Object toSqlKeepingQuotes(Json value, SqlType type, ZoneId zone) {
+        if (type.kind() == TypeKind.ARRAY && !isArray(value)) {
+            throw new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "expected JSON array");
+        }
+        return switch (type.kind()) {
+            case JSONB -> value;
+            case ROW -> toRow(value, type, null, zone);
+            case ARRAY -> toSql(value, type, null, zone);
+            default -> type.parse(value.toString(), zone);
+        };
     }
 
     private static @Nullable Object toSql(Object value, SqlType type, @Nullable Object base, ZoneId zone) {

@@ -1,8 +1,10 @@
 package org.tarndb.planner.function.builtin;
 
 import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
@@ -26,6 +28,7 @@ public final class JsonWriter {
     private static final String INDENT = "    ";
 
     private final StringBuilder text = new StringBuilder();
+    private final Set<String> keys = new HashSet<>();
     private final boolean binary;
     private final Arguments call;
 
@@ -77,6 +80,29 @@ public final class JsonWriter {
                 throw JsonValues.invalid("key value must be scalar, not array, composite, or json");
             default -> add(JsonText.quote(scalar(key, type))).add(" : ");
         };
+    }
+
+    /** Throws DUPLICATE_JSON_KEY if this method has seen a key before. */
+    public void requireUnique(@Nullable Object key, SqlType type) {
+        String text = key == null ? null : scalar(key, type);
+        if (text != null && !keys.add(text)) {
+            throw new TarnException(
+                    ErrorCode.DUPLICATE_JSON_KEY, "duplicate JSON object key value: " + Casts.quote(text));
+        }
+    }
+
+    /** Appends the result of {@code json_agg}, or with {@code strict} that of {@code json_agg_strict}. */
+    public JsonWriter aggregate(List<@Nullable Object> values, SqlType type, boolean strict) {
+        add("[");
+        boolean first = true;
+        for (Object value : values) {
+            if (!strict || value != null) {
+                // PostgreSQL starts a new line for each row or array.
+                add(first ? "" : value instanceof List ? ", \n " : ", ").value(value, type);
+                first = false;
+            }
+        }
+        return add("]");
     }
 
     /** Appends an array as a JSON array, or a row as a JSON object. */

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
-import org.tarndb.planner.function.pattern.LikePattern;
-import org.tarndb.planner.function.pattern.Regex;
-import org.tarndb.planner.function.pattern.Regex.Match;
-import org.tarndb.planner.function.pattern.SimilarPattern;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.pattern.LikePattern;
+import org.tarndb.storage.pattern.Regex;
+import org.tarndb.storage.pattern.Regex.Match;
+import org.tarndb.storage.pattern.SimilarPattern;
 import org.tarndb.storage.type.ResultSize;
 
 /** LIKE, SIMILAR TO and the regular expression functions. The first two arguments are the text and the pattern. */

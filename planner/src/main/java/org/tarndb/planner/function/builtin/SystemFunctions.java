@@ -15,6 +15,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.ZonedTimes;
 
 /** Conditional functions, the clock, UUIDs and session information. */
 final class SystemFunctions implements FunctionLibrary {
@@ -61,6 +62,8 @@ final class SystemFunctions implements FunctionLibrary {
                         SystemFunctions::localNow)
                 .stable(Input.CLOCK);
         d.scalar("current_date() -> date", "Date of `localtimestamp`.", a -> DateTimes.timestampToDate(localNow(a)))
+                .stable(Input.CLOCK);
+        d.scalar("current_time() -> timetz", "Time of `now`.", a -> ZonedTimes.ofInstant(now(a), a.zone()))
                 .stable(Input.CLOCK);
         d.scalar(
                         "localtime() -> time",
@@ -186,7 +189,7 @@ final class SystemFunctions implements FunctionLibrary {
         return a.context().session().services();
     }
 
-    private static long now(Arguments a) {
+    static long now(Arguments a) {
         return DateTimes.toMicros(services(a).transactionTime(a.context().statementTime()));
     }
 

@@ -5,8 +5,10 @@ import static org.tarndb.storage.type.DateTimes.MICROS_PER_HOUR;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_MINUTE;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_SECOND;
 
+import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.IsoFields;
 import java.time.temporal.JulianFields;
@@ -16,8 +18,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TimeZones;
 
 /** A template for dates, times and intervals, such as {@code YYYY-MM-DD HH24:MI}. Thread-safe after construction. */
@@ -60,6 +64,7 @@ public final class DateTimeTemplate {
     }
 
     private final List<Token> tokens = new ArrayList<>();
+    private @Nullable String nonstandardSeparator;
 
     public DateTimeTemplate(String template) {
         TemplateScanner scanner = new TemplateScanner(template);
@@ -69,6 +74,7 @@ public final class DateTimeTemplate {
             if (keyword.isEmpty()) {
                 boolean quoted = scanner.atQuote();
                 String text = scanner.literal();
+                nonstandardSeparator = quoted || "-./,':; ".contains(text) ? nonstandardSeparator : text;
                 tokens.add(new Token(
                         quoted || text.chars().allMatch(Character::isLetterOrDigit) ? Token.TEXT : Token.SEPARATOR,
                         text,
@@ -113,12 +119,33 @@ public final class DateTimeTemplate {
 
     /** Parses a date and returns its epoch day. */
     public long parseDate(String text) {
-        return new TemplateParser(tokens, text).date();
+        return new TemplateParser(tokens, text, false).date();
     }
 
     /** Parses a timestamp with time zone, using {@code zone} unless the text specifies one. */
     public long parseTimestamp(String text, ZoneId zone) {
-        return new TemplateParser(tokens, text).timestamp(zone);
+        return new TemplateParser(tokens, text, false).timestamp(zone);
+    }
+
+    /** A value of the type that a template's fields imply, and the offset in its text or else UTC. */
+    public record Parsed(SqlType type, long value, ZoneOffset offset) {}
+
+    /** Throws INVALID_DATETIME if the template has unquoted text that the SQL standard does not allow. */
+    public void requireStandardSeparators() {
+        if (nonstandardSeparator != null) {
+            throw new TarnException(
+                    ErrorCode.INVALID_DATETIME, "invalid datetime format separator: \"" + nonstandardSeparator + "\"");
+        }
+    }
+
+    /** Parses by the rules of the SQL standard, under which the text must match the whole template exactly. */
+    public Parsed parseStandard(String text, ZoneId sessionZone) {
+        try {
+            return new TemplateParser(tokens, text, true).typed(sessionZone);
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new TarnException(
+                    ErrorCode.DATETIME_OVERFLOW, "date/time field value out of range: " + Casts.quote(text), e);
+        }
     }
 
     private static int yearOfEra(int year) {

@@ -21,7 +21,9 @@ import org.tarndb.planner.function.format.DateTimeTemplate.Token;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TimeZones;
+import org.tarndb.storage.type.ZonedTimes;
 
 /**
  * The fields that a {@link DateTimeTemplate} reads from one string, with the lenient rules in section 9.8 of the
@@ -54,6 +56,7 @@ final class TemplateParser {
         MINUTE,
         SECOND,
         SECOND_OF_DAY,
+        MICROSECOND,
         ZONE_HOUR,
         ZONE_MINUTE
     }
@@ -70,13 +73,20 @@ final class TemplateParser {
     private boolean twelveHourClock;
     private boolean shortYear;
     private boolean westOfUtc;
-    private long micros;
     private @Nullable String zoneName;
 
-    TemplateParser(List<Token> tokens, String text) {
+    /** @param standard whether the text must match all separators and end with the template */
+    TemplateParser(List<Token> tokens, String text, boolean standard) {
         this.text = text;
-        for (int i = 0; i < tokens.size() && index < text.length(); i++) {
+        this.exact = standard;
+        int i = 0;
+        for (; i < tokens.size() && index < text.length(); i++) {
             Token token = tokens.get(i);
+            boolean literal =
+                    token.keyword().equals(Token.SEPARATOR) || token.keyword().equals(Token.TEXT);
+            if (standard && literal && !text.startsWith(token.text(), index)) {
+                throw invalid("unmatched format text \"" + token.text() + "\"");
+            }
             switch (token.keyword()) {
                 case "FX" -> exact = true;
                 case Token.SEPARATOR -> skipSeparator();
@@ -84,6 +94,12 @@ final class TemplateParser {
                 default ->
                     readField(token, i + 1 < tokens.size() && tokens.get(i + 1).width() > 0);
             }
+        }
+        if (standard && i < tokens.size()) {
+            throw invalid("input string is too short for datetime format");
+        }
+        if (standard && index < text.length() && !text.substring(index).isBlank()) {
+            throw invalid("trailing characters remain in input string after datetime format");
         }
         if (iso && gregorian) {
             throw invalid("invalid combination of date conventions")
@@ -169,9 +185,10 @@ final class TemplateParser {
         BigDecimal seconds =
                 BigDecimal.valueOf(value, Math.min(digits, token.keyword().equals("MS") ? 3 : 6));
         ChronoField.MICRO_OF_SECOND.checkValidValue(seconds.movePointRight(6).longValue());
-        micros += seconds.setScale(token.width(), RoundingMode.HALF_UP)
+        int micros = seconds.setScale(token.width(), RoundingMode.HALF_UP)
                 .movePointRight(6)
-                .longValue();
+                .intValue();
+        fields.merge(Field.MICROSECOND, micros, Integer::sum);
     }
 
     private void readWord(Token token) {
@@ -318,7 +335,39 @@ final class TemplateParser {
         return Math.toIntExact(signed < 0 ? signed + 1 : signed);
     }
 
-    long timestamp(ZoneId sessionZone) {
+    /** Returns a value of the type that has exactly the kinds of fields that were read. */
+    DateTimeTemplate.Parsed typed(ZoneId sessionZone) {
+        boolean dated = fields.keySet().stream().anyMatch(field -> field.compareTo(Field.PM) < 0);
+        boolean timed = fields.keySet().stream()
+                .anyMatch(field -> field.compareTo(Field.PM) >= 0 && field.compareTo(Field.ZONE_HOUR) < 0);
+        boolean zoned =
+                zoneName != null || fields.containsKey(Field.ZONE_HOUR) || fields.containsKey(Field.ZONE_MINUTE);
+        if (!timed && (zoned || !dated)) {
+            throw invalid("datetime format is " + (dated ? "zoned but not timed" : "not dated and not timed"));
+        }
+        if (!timed) {
+            return new DateTimeTemplate.Parsed(SqlType.DATE, date(), ZoneOffset.UTC);
+        }
+        long local = localTimestamp();
+        long time = local - DateTimes.dateToTimestamp(date());
+        if (!zoned) {
+            return new DateTimeTemplate.Parsed(
+                    dated ? SqlType.TIMESTAMP : SqlType.TIME, dated ? local : time, ZoneOffset.UTC);
+        }
+        if (get(Field.ZONE_HOUR) < 0
+                || get(Field.ZONE_HOUR) > 15
+                || get(Field.ZONE_MINUTE) < 0
+                || get(Field.ZONE_MINUTE) > 59) {
+            throw new TarnException(ErrorCode.INVALID_TIME_ZONE_DISPLACEMENT, "time zone displacement out of range");
+        }
+        long instant = timestamp(sessionZone);
+        ZoneOffset offset = ZoneOffset.ofTotalSeconds((int) ((local - instant) / DateTimes.MICROS_PER_SECOND));
+        return dated
+                ? new DateTimeTemplate.Parsed(SqlType.TIMESTAMP_TZ, instant, offset)
+                : new DateTimeTemplate.Parsed(SqlType.TIME_TZ, ZonedTimes.of(time, offset.getTotalSeconds()), offset);
+    }
+
+    private long localTimestamp() {
         int hour = get(Field.HOUR);
         if (twelveHourClock && (hour < 1 || hour > 12)) {
             throw invalid("hour \"" + hour + "\" is invalid for the 12-hour clock")
@@ -328,9 +377,13 @@ final class TemplateParser {
                 ? LocalTime.ofSecondOfDay(get(Field.SECOND_OF_DAY))
                 : LocalTime.of(
                         twelveHourClock ? hour % 12 + 12 * get(Field.PM) : hour, get(Field.MINUTE), get(Field.SECOND));
-        long local = DateTimes.checkMicros(DateTimes.toMicros(localDate().atTime(time)) + micros);
+        return DateTimes.checkMicros(DateTimes.toMicros(localDate().atTime(time)) + get(Field.MICROSECOND));
+    }
+
+    long timestamp(ZoneId sessionZone) {
+        long local = localTimestamp();
         int sign = westOfUtc ? -1 : 1;
-        ZoneId zone = fields.containsKey(Field.ZONE_HOUR)
+        ZoneId zone = fields.containsKey(Field.ZONE_HOUR) || fields.containsKey(Field.ZONE_MINUTE)
                 ? ZoneOffset.ofHoursMinutes(sign * get(Field.ZONE_HOUR), sign * get(Field.ZONE_MINUTE))
                 : zoneName == null ? sessionZone : TimeZones.forValue(zoneName, sessionZone, local);
         return DateTimes.fromLocal(local, zone);

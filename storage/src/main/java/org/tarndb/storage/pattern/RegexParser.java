@@ -1,19 +1,19 @@
-package org.tarndb.planner.function.pattern;
+package org.tarndb.storage.pattern;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.function.pattern.RegexNode.Alternatives;
-import org.tarndb.planner.function.pattern.RegexNode.Characters;
-import org.tarndb.planner.function.pattern.RegexNode.Condition;
-import org.tarndb.planner.function.pattern.RegexNode.Constraint;
-import org.tarndb.planner.function.pattern.RegexNode.Group;
-import org.tarndb.planner.function.pattern.RegexNode.Preference;
-import org.tarndb.planner.function.pattern.RegexNode.Repetition;
-import org.tarndb.planner.function.pattern.RegexNode.Sequence;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.pattern.RegexNode.Alternatives;
+import org.tarndb.storage.pattern.RegexNode.Characters;
+import org.tarndb.storage.pattern.RegexNode.Condition;
+import org.tarndb.storage.pattern.RegexNode.Constraint;
+import org.tarndb.storage.pattern.RegexNode.Group;
+import org.tarndb.storage.pattern.RegexNode.Preference;
+import org.tarndb.storage.pattern.RegexNode.Repetition;
+import org.tarndb.storage.pattern.RegexNode.Sequence;
 
 /** A single-use parser for PostgreSQL's regular expressions. Character classes are those of {@code pg_c_utf8}. */
 final class RegexParser {

@@ -1,5 +1,5 @@
 /** LIKE, SIMILAR TO and regular expressions. Matching takes polynomial time and can be canceled. */
 @NullMarked
-package org.tarndb.planner.function.pattern;
+package org.tarndb.storage.pattern;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,11 @@
-package org.tarndb.planner.function.pattern;
+package org.tarndb.storage.pattern;
 
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.function.pattern.RegexNode.Condition;
+import org.tarndb.storage.pattern.RegexNode.Condition;
 
 /**
  * A nondeterministic finite automaton, simulated in time linear in the length of the text (Thompson, 1968). Any

@@ -1,20 +1,20 @@
-package org.tarndb.planner.function.pattern;
+package org.tarndb.storage.pattern;
 
-import static org.tarndb.planner.function.pattern.RegexNode.UNBOUNDED;
+import static org.tarndb.storage.pattern.RegexNode.UNBOUNDED;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.function.pattern.RegexNode.Alternatives;
-import org.tarndb.planner.function.pattern.RegexNode.Characters;
-import org.tarndb.planner.function.pattern.RegexNode.Constraint;
-import org.tarndb.planner.function.pattern.RegexNode.Group;
-import org.tarndb.planner.function.pattern.RegexNode.Preference;
-import org.tarndb.planner.function.pattern.RegexNode.Repetition;
-import org.tarndb.planner.function.pattern.RegexNode.Sequence;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.pattern.RegexNode.Alternatives;
+import org.tarndb.storage.pattern.RegexNode.Characters;
+import org.tarndb.storage.pattern.RegexNode.Constraint;
+import org.tarndb.storage.pattern.RegexNode.Group;
+import org.tarndb.storage.pattern.RegexNode.Preference;
+import org.tarndb.storage.pattern.RegexNode.Repetition;
+import org.tarndb.storage.pattern.RegexNode.Sequence;
 
 /**
  * A regular expression with PostgreSQL's syntax and matching rules, which differ from those of Java's libraries.

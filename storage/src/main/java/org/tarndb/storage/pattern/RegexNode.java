@@ -1,4 +1,4 @@
-package org.tarndb.planner.function.pattern;
+package org.tarndb.storage.pattern;
 
 import java.util.List;
 import java.util.function.IntPredicate;

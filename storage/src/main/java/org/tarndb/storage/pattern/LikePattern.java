@@ -1,4 +1,4 @@
-package org.tarndb.planner.function.pattern;
+package org.tarndb.storage.pattern;
 
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
