@@ -281,7 +281,7 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
     private Expr serialize(Expr json, SqlType type, Constructor node) {
         if (type.kind().isCharacter() || type.kind() == TypeKind.BYTEA) {
             List<Expr> arguments = List.of(json);
-            return Call.of(context.resolve("json_encode", arguments, List.of()).withResultType(type), arguments);
+            return Call.of(context.resolve("json_encode", arguments).withResultType(type), arguments);
         }
         if (node.function() == ConstructorFunction.JSON_SERIALIZE) {
             throw errorAt(

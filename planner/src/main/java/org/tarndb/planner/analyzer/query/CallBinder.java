@@ -70,9 +70,8 @@ final class CallBinder {
                 : List.of(RowScope.rowOf(routine.arguments().stream()
                         .map(value -> OutputColumn.of("", value))
                         .toList()));
-        ResolvedCall function = routine == null
-                ? context.resolve(node.name(), inputs, names)
-                : context.resolve("array_agg", inputs);
+        ResolvedCall function =
+                routine == null ? context.resolve(node.name(), inputs, names) : context.resolve("array_agg", inputs);
         checkClauses(node, function.definition().kind());
         // A hypothetical-set aggregate, such as rank(5) WITHIN GROUP (...), shares its name with a window function.
         boolean hypothetical = directArgumentCount > 0

@@ -61,7 +61,10 @@ final class JsonTableAnalyzer {
                 a -> new JsonTableRows(root, node.failsOnError(), a));
         return new AnalyzedQuery(
                 TableFunctionAnalyzer.scan(
-                        environment.compilation().cluster(), List.of(new FunctionScan.SetCall(call, arguments)), false),
+                        environment.compilation().cluster(),
+                        List.of(new FunctionScan.SetCall(call, arguments)),
+                        false,
+                        false),
                 columns);
     }
 

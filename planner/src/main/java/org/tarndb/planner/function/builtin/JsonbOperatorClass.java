@@ -13,6 +13,7 @@ import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.Json.JsonArray;
 import org.tarndb.storage.type.Json.JsonObject;
+import org.tarndb.storage.type.JsonPath;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -120,12 +121,18 @@ record JsonbOperatorClass(String name, boolean hashesPaths) implements OperatorC
     @Override
     public boolean supports(Operator operator) {
         return operator.is("@>", "<@")
+                || operator.is("@?")
+                || operator.is("@@")
                 || (!hashesPaths && (operator.is("?") || operator.is("?|") || operator.is("?&")));
     }
 
     @Override
     public KeyQuery query(Operator operator, List<@Nullable Object> arguments, UnaryOperator<String> settings) {
         Object argument = Objects.requireNonNull(arguments.get(operator.other()));
+        if (argument instanceof JsonPath path) {
+            JsonPathKeys keys = new JsonPathKeys(this);
+            return operator.is("@?") ? keys.exists(path) : keys.matches(path);
+        }
         if (operator.is("@>", "<@")) {
             List<KeyQuery> parts = new ArrayList<>();
             addContained((Json) argument, HASH_SEED, parts);
