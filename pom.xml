@@ -57,6 +57,7 @@
 
     <antlr.version>4.13.2</antlr.version>
     <big-math.version>2.3.2</big-math.version>
+    <commons-codec.version>1.22.1</commons-codec.version>
     <jbcrypt.version>0.4</jbcrypt.version>
     <scram.version>3.4</scram.version>
     <lz4.version>1.14.1</lz4.version>
@@ -307,6 +308,11 @@
         <groupId>ch.obermuhlner</groupId>
         <artifactId>big-math</artifactId>
         <version>${big-math.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
       </dependency>
       <dependency>
         <groupId>org.mindrot</groupId>
