@@ -211,3 +211,40 @@ SELECT id FROM j WHERE paths -> 'a' @> '1' AND id > 0;
 --> 6
 SELECT id FROM j WHERE paths -> 'a' ? 'b' OR names ? 'b';
 --> 5
+
+-- Values that are equal, but not identical
+CREATE TYPE mood AS ENUM ('low', 'high');
+CREATE TABLE e (id int PRIMARY KEY, f float8[], n numeric[], c char(3)[], i interval[], m mood[], a int[], t text[]);
+CREATE INDEX ON e USING gin (f, n, c, i, m, a, t);
+INSERT INTO e (id) SELECT generate_series(10, 300);
+--> COUNT 291
+INSERT INTO e VALUES (1, '{-0,NaN}', '{1.0,NaN}', '{a}', '{1 day}', '{high}', '{{1,2},{3,4}}', '{a}'),
+    (2, '{0}', '{1.00,Infinity}', '{"a "}', '{24 hours}', '{low}', '[0:1]={3,4}', '{"a "}');
+--> COUNT 2
+ALTER TYPE mood ADD VALUE 'middle' BEFORE 'high';
+INSERT INTO e (id, m) VALUES (3, '{middle}');
+--> COUNT 1
+SELECT id FROM e WHERE f @> '{0}' AND n @> '{1}' AND c @> '{"a  "}' AND i && '{1440 minutes}' AND a @> '{{4},{3}}';
+--> 1
+--> 2
+SELECT id FROM e WHERE f && '{NaN}' AND n && '{NaN}' AND m @> '{high}';
+--> 1
+SELECT id FROM e WHERE a = '{3,4}' OR m && '{middle}';
+--> 3
+ALTER TYPE mood RENAME VALUE 'high' TO 'top';
+SELECT id FROM e WHERE m @> '{top}';
+--> 1
+SELECT id FROM e WHERE t COLLATE "C" @> '{a}';
+--> 1
+SELECT id FROM e WHERE c::text[] @> '{a}';
+--> 1
+--> 2
+SELECT id FROM e WHERE t::char(3)[] @> '{a}';
+--> 1
+--> 2
+SELECT id FROM e WHERE n::numeric(3, 0)[] @> '{1}' AND id = 1;
+--> 1
+ALTER TABLE e ALTER t TYPE bpchar[], ALTER c TYPE text[];
+SELECT id FROM e WHERE t @> '{a}' AND c @> '{a}';
+--> 1
+--> 2

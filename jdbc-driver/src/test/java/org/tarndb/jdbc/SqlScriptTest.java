@@ -188,7 +188,7 @@ public class SqlScriptTest {
         }
     }
 
-    private static String createPostgresDatabase(String name) throws SQLException {
+    static String createPostgresDatabase(String name) throws SQLException {
         try (Connection connection = DriverManager.getConnection(PostgresServer.url());
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE \"" + name

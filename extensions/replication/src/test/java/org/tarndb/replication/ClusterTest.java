@@ -458,12 +458,17 @@ class ClusterTest {
                 CREATE FUNCTION found(key text) RETURNS bigint RETURN (SELECT count(*) FROM t WHERE fold(s) = key);
                 CREATE FUNCTION total() RETURNS bigint STABLE RETURN (SELECT count(*) FROM t);
                 CREATE PROCEDURE add(s text) BEGIN ATOMIC INSERT INTO t VALUES (s); END;
-                CREATE UNIQUE INDEX ON t (fold(s))""");
+                CREATE UNIQUE INDEX ON t (fold(s));
+                CREATE INDEX ON t USING gin ((ARRAY[s, fold(s)]))""");
         for (int i = 1; i <= 20; i++) {
             cluster.run(leader, "CALL add('A" + i + "')");
             assertEquals(Integer.toString(i), cluster.run(follower, "SELECT total()"));
             assertEquals("1", cluster.run(follower, "SELECT found('a" + i + "')"));
         }
+        cluster.run(leader, "CREATE INDEX ON t USING gin (to_tsvector('simple', s)) ONLINE");
+        cluster.run(leader, "UPDATE t SET s = s || ' x' WHERE s LIKE 'A1_'");
+        assertEquals("10", cluster.run(follower, "SELECT count(*) FROM t WHERE to_tsvector('simple', s) @@ 'x'"));
+        assertEquals("A2", cluster.run(follower, "SELECT s FROM t WHERE ARRAY[s, fold(s)] @> '{a2}'"));
         assertEquals(cluster.run(leader, "CHECK TABLE t"), cluster.run(follower, "CHECK TABLE t"));
         assertFails("25006", "", () -> cluster.run(follower, "CALL add('b')"));
     }
