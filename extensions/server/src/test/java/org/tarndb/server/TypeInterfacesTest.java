@@ -17,6 +17,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.time.OffsetTime;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -92,7 +93,9 @@ class TypeInterfacesTest {
                 select.setInt(2, id);
                 ResultSet row = select.executeQuery();
                 assertTrue(row.next() && row.getBoolean(2));
-                update.setObject(1, row.getObject(1));
+                // The default class for timetz, java.sql.Time, has no offset.
+                update.setObject(
+                        1, samples.type().equals("timetz") ? row.getObject(1, OffsetTime.class) : row.getObject(1));
                 update.setInt(2, id);
                 update.execute();
             }
@@ -121,6 +124,7 @@ class TypeInterfacesTest {
 
     private static void insertTexts(Connection connection, TypeSamples samples) throws SQLException {
         run(connection, "SET TIME ZONE 'UTC'");
+        run(connection, TypeSamples.CREATE_EXTENSIONS);
         run(connection, "DROP TABLE IF EXISTS t");
         run(connection, "CREATE TABLE t (id int, v " + samples.type() + ")");
         insert(connection, samples.texts());
@@ -147,6 +151,7 @@ class TypeInterfacesTest {
         if (UNORDERED.contains(samples.type())) {
             return;
         }
+        String operator = samples.type().equals("hstore") ? " #%s# " : " %s ";
         String ascending = String.join(",", samples.texts());
         assertEquals(ascending, run(connection, "SELECT v FROM t ORDER BY v"));
         assertEquals(
@@ -156,11 +161,18 @@ class TypeInterfacesTest {
         run(connection, "INSERT INTO k SELECT id, v, v FROM t");
         run(connection, "CREATE UNIQUE INDEX ON k (w DESC)");
         assertEquals(ascending, run(connection, "SELECT v FROM k ORDER BY v"));
-        assertEquals(ascending, run(connection, "SELECT w FROM k WHERE w >= " + samples.literal(0) + " ORDER BY w"));
+        assertEquals(
+                ascending,
+                run(
+                        connection,
+                        "SELECT w FROM k WHERE w" + operator.formatted(">=") + samples.literal(0) + " ORDER BY w"));
         String second = samples.literal(1);
         assertEquals(
                 "1,0",
-                run(connection, "SELECT id, (SELECT id FROM k WHERE v < " + second + ") FROM k WHERE w = " + second));
+                run(
+                        connection,
+                        "SELECT id, (SELECT id FROM k WHERE v" + operator.formatted("<") + second
+                                + ") FROM k WHERE w = " + second));
         assertState("23505", () -> run(connection, "UPDATE k SET w = " + second + " WHERE id = 0"));
         run(connection, "DROP TABLE k");
         run(connection, "DROP DOMAIN d");

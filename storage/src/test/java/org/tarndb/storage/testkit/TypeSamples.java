@@ -21,6 +21,13 @@ import java.util.stream.IntStream;
  * @param binaries the forms in PostgreSQL's binary format
  */
 public record TypeSamples(String type, List<String> texts, List<byte[]> binaries) {
+    /** The types that an extension of the same name defines. */
+    private static final List<String> EXTENSIONS = List.of("citext", "hstore");
+
+    public static final String CREATE_EXTENSIONS = EXTENSIONS.stream()
+            .map(name -> "CREATE EXTENSION IF NOT EXISTS " + name)
+            .collect(joining("; "));
+
     public static List<TypeSamples> all() {
         Map<String, TypeSamples> types = new LinkedHashMap<>();
         try (InputStream in = Objects.requireNonNull(TypeSamples.class.getResourceAsStream("type-samples.txt"))) {
@@ -52,7 +59,13 @@ public record TypeSamples(String type, List<String> texts, List<byte[]> binaries
                         all.stream().map(samples -> samples.literal(id)).collect(joining(", ", "(" + id + ", ", ")")))
                 .collect(joining(", "));
         return List.of(
-                "CREATE TABLE samples (id int PRIMARY KEY, " + columns + ")", "INSERT INTO samples VALUES " + rows);
+                CREATE_EXTENSIONS,
+                "CREATE TABLE samples (id int PRIMARY KEY, " + columns + ")",
+                "INSERT INTO samples VALUES " + rows);
+    }
+
+    public boolean isBuiltIn() {
+        return !EXTENSIONS.contains(type);
     }
 
     /** Returns a value as an untyped literal, or NULL if the index is too high. */

@@ -21,9 +21,11 @@ class PublishedTypesSqlTest {
         try (SqlClient sql = new SqlClient()) {
             sql.run(TypeSamples.createTable().toArray(String[]::new));
             sql.run("SET TIME ZONE 'Asia/Kolkata'", "PUBLISH TABLE samples TO '" + directory + "'");
+            // A snapshot returns the types of extensions as text.
             String query = TypeSamples.all().stream()
-                    .map(samples -> ", pg_typeof(\"" + samples.type() + "\")")
-                    .collect(Collectors.joining("", "SELECT *", " FROM %s ORDER BY id"));
+                    .map(samples -> (samples.isBuiltIn() ? "%1$s, pg_typeof(%1$s)" : "%s::text")
+                            .formatted('"' + samples.type() + '"'))
+                    .collect(Collectors.joining(", ", "SELECT ", " FROM %s ORDER BY id"));
             assertEquals(
                     sql.query(query.formatted("samples")), sql.query(query.formatted("snapshot('" + directory + "')")));
         }
