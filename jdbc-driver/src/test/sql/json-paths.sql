@@ -170,3 +170,23 @@ SELECT JSON_VALUE('1', '$.a' RETURNING boolean DEFAULT 0 ON EMPTY), JSON_QUERY('
 --> false|{{1,2},{3,4}}
 SELECT JSON_VALUE('1', '$.a' RETURNING small DEFAULT 5 ON EMPTY);
 --> ERROR 42804
+
+-- Inverted indexes
+CREATE TABLE indexed (id int, names jsonb, paths jsonb);
+INSERT INTO indexed SELECT n, v, v FROM unnest(ARRAY['{"a": 1}', '[{"a": [1.0, 2]}]', '{"b": {"a": 1}}', '{"a": {"b": true}}', '{"a": null}']::jsonb[] || array_fill('0'::jsonb, '{200}')) WITH ORDINALITY u (v, n);
+--> COUNT 205
+CREATE INDEX ON indexed USING gin (names);
+CREATE INDEX ON indexed USING gin (paths jsonb_path_ops);
+SELECT q, ARRAY(SELECT id FROM indexed WHERE names @? q ORDER BY 1), ARRAY(SELECT id FROM indexed WHERE paths @? q ORDER BY 1) FROM unnest(ARRAY['$.a', 'strict $.a ? (@ == 1)', '$.*.a ? (1 == @)', '$.** ? (@.b == true)', '$.a.size() ? (@ == 2)', '$.keyvalue() ? (@.key == "b")', '$.a ? (!(@ == 1))']::jsonpath[]) q;
+--> $."a"|{1,2,4,5}|{1,2,4,5}
+--> strict $."a"?(@ == 1)|{1}|{1}
+--> $.*."a"?(1 == @)|{3}|{3}
+--> $.**?(@."b" == true)|{4}|{4}
+--> $."a".size()?(@ == 2)|{2}|{2}
+--> $.keyvalue()?(@."key" == "b")|{3}|{3}
+--> $."a"?(!(@ == 1))|{2,5}|{2,5}
+SELECT q, ARRAY(SELECT id FROM indexed WHERE names @@ q ORDER BY 1), ARRAY(SELECT id FROM indexed WHERE paths @@ q ORDER BY 1) FROM unnest(ARRAY['$.a.b', '$.a == null || $.b.a == 1', '$.a == 1 && $.a == 2', '!(!exists($.a) || $.a == 1)']::jsonpath[]) q;
+--> $."a"."b"|{4}|{4}
+--> ($."a" == null || $."b"."a" == 1)|{3,5}|{3,5}
+--> ($."a" == 1 && $."a" == 2)|{2}|{2}
+--> !(!(exists ($."a")) || $."a" == 1)|{5}|{5}

@@ -42,6 +42,7 @@ public final class RandomValues {
             SqlType.BYTEA,
             SqlType.DATE,
             SqlType.TIME,
+            SqlType.TIME_TZ,
             SqlType.TIMESTAMP,
             SqlType.TIMESTAMP_TZ,
             SqlType.UUID,
@@ -98,7 +99,7 @@ public final class RandomValues {
             case TIME -> Math.floorMod(random.nextLong(), 86_400_000_000_000L);
             case TIME_WITH_TIME_ZONE ->
                 ZonedTimes.of(random.nextInt(25) * 3_600_000_000L, random.nextInt(-15, 16) * 3600L + random.nextInt(2));
-            case JSONPATH -> type.parse("$.a[" + random.nextInt(3) + "] ? (@ > 1.0)", ZoneOffset.UTC);
+
             case REAL -> (double) (float) floating();
             case DOUBLE_PRECISION -> floating();
             case DECIMAL -> random.nextInt(8) == 0 ? nonFinite(type) : decimal(type);
