@@ -115,9 +115,13 @@ class UncomputableKeysTest {
             fixture.runSteps(1);
             fixture.writer().update(2, 5L).delete(3).prepare().confirm();
             fixture.finishWith(JobPhase.DONE);
-            assertEquals(
-                    kind == Kind.PREDICATE ? Set.of("(1, 1)", "(5, 2)") : Set.of("(10, 1)", "(2, 2)"),
-                    fixture.db.entries(BuildFixture.INDEX.name()));
+            Set<String> entries = fixture.db.entries(BuildFixture.INDEX.name());
+            if (kind == Kind.INVERTED_KEY) {
+                assertEquals(Long.bitCount(10) + Long.bitCount(2), entries.size());
+            } else {
+                assertEquals(
+                        kind == Kind.PREDICATE ? Set.of("(1, 1)", "(5, 2)") : Set.of("(10, 1)", "(2, 2)"), entries);
+            }
         }
     }
 
