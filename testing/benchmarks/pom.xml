@@ -18,7 +18,6 @@
     <dependency>
       <groupId>org.tarndb</groupId>
       <artifactId>tarn-server</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.tarndb</groupId>

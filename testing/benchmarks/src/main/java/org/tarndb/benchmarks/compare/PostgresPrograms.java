@@ -37,6 +37,10 @@ public final class PostgresPrograms {
             return DriverManager.getConnection(url());
         }
 
+        Connection connect(String database) throws SQLException {
+            return DriverManager.getConnection(url().replace("/postgres?", "/" + database + "?"));
+        }
+
         /** Returns the target for the workload driver. */
         public Target target(boolean sync) {
             String options = "&reWriteBatchedInserts=true&options=-csynchronous_commit%3D" + sync;
@@ -59,7 +63,7 @@ public final class PostgresPrograms {
         return Files.isExecutable(programs.resolve("pgbench"));
     }
 
-    public RunningServer startPrimary(Path directory) throws IOException, InterruptedException {
+    public RunningServer startPrimary(Path directory, String... settings) throws IOException, InterruptedException {
         Path password = Files.writeString(directory.resolveSibling("password"), PASSWORD);
         finish(start(
                 "initdb",
@@ -70,7 +74,7 @@ public final class PostgresPrograms {
                 "--no-locale",
                 "--no-sync",
                 directory.toString()));
-        return startServer(directory);
+        return startServer(directory, settings);
     }
 
     RunningServer startStandby(Path directory, RunningServer primary) throws IOException, InterruptedException {
@@ -84,16 +88,17 @@ public final class PostgresPrograms {
         return startServer(directory);
     }
 
-    private RunningServer startServer(Path directory) throws IOException {
+    private RunningServer startServer(Path directory, String... settings) throws IOException {
         int port = LocalCluster.freePort();
-        Process process = start(
-                "postgres",
+        List<String> arguments = new ArrayList<>(List.of(
                 "-D" + directory,
                 "-p" + port,
                 "-h127.0.0.1",
                 "--unix_socket_directories=",
                 "--dynamic_shared_memory_type=mmap",
-                "--shared_buffers=512MB");
+                "--shared_buffers=512MB"));
+        arguments.addAll(List.of(settings));
+        Process process = start("postgres", arguments.toArray(String[]::new));
         awaitLine(process, "ready to accept");
         return new RunningServer(process, "postgresql://postgres@127.0.0.1:" + port + "/postgres");
     }

@@ -1,5 +1,6 @@
 package org.tarndb.benchmarks.compare;
 
+import java.sql.SQLException;
 import static org.tarndb.benchmarks.compare.PostgresPrograms.finish;
 
 import java.io.IOException;
@@ -18,8 +19,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The {@code tarn bench server} command. Both servers use loopback TCP and sync every commit. */
-@Command(name = "server", description = "Run pgbench against Tarn's server and PostgreSQL.")
+/** The {@code tarn bench server} command. For pgbench, both servers use loopback TCP and sync every commit. */
+@Command(name = "server", description = "Compare Tarn with PostgreSQL through pgjdbc and pgbench.")
 public final class ServerBenchmarkCommand extends BaseCommand {
     private static final Pattern THROUGHPUT = Pattern.compile("tps = ([\\d.]+)");
     private static final String NO_FAILURES = "number of failed transactions: 0 ";
@@ -45,11 +46,20 @@ public final class ServerBenchmarkCommand extends BaseCommand {
             description = "Clients in the final run, with a 256 MB heap (default: 500).")
     int connections = 500;
 
+    @Option(names = "--skip-pgbench", description = "Compare only pgjdbc in process and over loopback.")
+    boolean skipPgbench;
+
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException, InterruptedException, SQLException {
         require(postgres.areInstalled(), "pgbench not found; run testing/install-programs or set --programs");
         require(scale > 0 && seconds > 0 && connections > 0, "--scale, --seconds and --connections must be positive");
         try (TemporaryDirectory directory = TemporaryDirectory.create()) {
+            new InProcessComparison(seconds, warmupSeconds)
+                    .run(postgres, directory.path().resolve("tests"))
+                    .forEach(line -> console().println("%s", line));
+            if (skipPgbench) {
+                return 0;
+            }
             try (RunningServer server = postgres.startPrimary(directory.path().resolve("postgres"))) {
                 measure("PostgreSQL", server.address());
             }
