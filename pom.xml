@@ -42,6 +42,7 @@
     <module>extensions/spring-boot</module>
     <module>examples</module>
     <module>examples/spring-boot</module>
+    <module>testing/spring-boot-3</module>
     <module>testing/benchmarks</module>
     <module>testing/cluster</module>
     <module>testing/conformance</module>
@@ -88,11 +89,12 @@
     <aws-sdk.version>2.57.8</aws-sdk.version>
     <derby.version>10.16.1.1</derby.version>
     <duckdb.version>2.0.0.1</duckdb.version>
+    <jdbi.version>3.55.0</jdbi.version>
     <jooq.version>3.19.40</jooq.version>
     <mybatis.version>3.6.0</mybatis.version>
     <quartz.version>2.5.2</quartz.version>
     <spring-batch.version>6.1.0</spring-batch.version>
-    <spring-jdbc.version>7.1.0</spring-jdbc.version>
+    <spring.version>7.1.0</spring.version>
     <spring-session.version>3.5.7</spring-session.version>
     <errorprone.version>2.42.0</errorprone.version>
     <h2.version>2.5.252</h2.version>

@@ -3,6 +3,7 @@ package org.tarndb.junit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.postgresql.PGConnection;
+import org.tarndb.jdbc.TarnDataSource;
 
 /** Tests the sharing and the lifetime of templates and forks, with tests that run in parallel. */
 @TarnDatabase({AccountsTest.Seed.class, TarnExtensionTest.Counted.class})
@@ -58,6 +61,15 @@ class TarnExtensionTest {
     @TarnDatabase(AccountsTest.Seed.class)
     void methodOverridesTemplate(DataSource dataSource) throws SQLException {
         assertEquals(998, leak(dataSource).executeUpdate("DELETE FROM account"));
+    }
+
+    @RepeatedTest(2)
+    @TarnDatabase(value = AccountsTest.Seed.class, driver = TarnDatabase.Driver.POSTGRESQL)
+    void connectsPostgresDriver(Connection connection, DataSource dataSource, TarnDataSource embedded)
+            throws SQLException {
+        assertTrue(connection.isWrapperFor(PGConnection.class));
+        assertEquals(8, leak(dataSource).executeUpdate("DELETE FROM account WHERE id <= 10"));
+        assertEquals(990, leak(embedded).executeUpdate("DELETE FROM account"));
     }
 
     @Test

@@ -10,7 +10,6 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.jdbc.SchemaManagement;
 import org.springframework.boot.jdbc.SchemaManagementProvider;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.annotation.AnnotationUtils;
@@ -21,17 +20,19 @@ import org.tarndb.jdbc.TarnDriver;
 /**
  * A post-processor that fills in the properties that Spring Boot derives from its fixed list of databases.
  *
- * <p>Properties are accessed by name, because most of their modules are optional. The decisions depend on the actual
- * data sources, which a test or a service connection may have replaced. All of them must be Tarn databases, because
- * some initialization scripts drop tables.
+ * <p>Properties are accessed by name, because most of their modules are optional, and Spring Boot 4 moved their classes.
+ * The decisions depend on the actual data sources, which a test or a service connection may have replaced. All of them
+ * must be Tarn databases, because some initialization scripts drop tables.
  */
 final class PropertyDefaults implements BeanPostProcessor {
     private static final String DRIVER = TarnDriver.class.getName();
 
     private final ApplicationContext context;
+    private final DriverChoice driver;
 
     PropertyDefaults(ApplicationContext context) {
         this.context = context;
+        this.driver = DriverChoice.of(context.getEnvironment());
     }
 
     @Override
@@ -47,7 +48,7 @@ final class PropertyDefaults implements BeanPostProcessor {
     private void applyDefaults(String prefix, BeanWrapper properties) {
         switch (prefix) {
             case "spring.datasource" -> {
-                if (needsUrl((DataSourceProperties) properties.getWrappedInstance())) {
+                if (needsUrl(properties)) {
                     properties.setPropertyValue(
                             "url", context.getBean(InMemoryDatabase.class).open());
                 }
@@ -72,19 +73,24 @@ final class PropertyDefaults implements BeanPostProcessor {
         }
     }
 
-    private static boolean needsUrl(DataSourceProperties properties) {
-        return !StringUtils.hasText(properties.getUrl())
-                && properties.getJndiName() == null
-                && properties.getEmbeddedDatabaseConnection() == null
-                && (properties.getDriverClassName() == null || DRIVER.equals(properties.getDriverClassName()));
+    private boolean needsUrl(BeanWrapper properties) {
+        Object driverClass = properties.getPropertyValue("driverClassName");
+        return !StringUtils.hasText((String) properties.getPropertyValue("url"))
+                && properties.getPropertyValue("jndiName") == null
+                && properties.getPropertyValue("embeddedDatabaseConnection") == null
+                && (driverClass == null
+                        || DRIVER.equals(driverClass)
+                        || driver.className().equals(driverClass));
     }
 
-    private static void setDriver(BeanWrapper properties) {
-        setDefault(
-                properties,
-                "driverClassName",
-                DRIVER,
-                () -> DataSources.isTarn((String) properties.getPropertyValue("url")));
+    private void setDriver(BeanWrapper properties) {
+        if (properties.getPropertyValue("url") instanceof String url && DataSources.isTarn(url)) {
+            properties.setPropertyValue("url", driver.url(url));
+            Object driverClass = properties.getPropertyValue("driverClassName");
+            if (driverClass == null || DRIVER.equals(driverClass)) {
+                properties.setPropertyValue("driverClassName", driver.className());
+            }
+        }
     }
 
     /** Keeps Hibernate from preferring Iceberg's Jackson 2, which cannot write {@code java.time} values on its own. */
@@ -120,17 +126,23 @@ final class PropertyDefaults implements BeanPostProcessor {
     }
 
     private boolean usesTarn() {
-        return dataSources().map(DataSources::url).allMatch(DataSources::isTarn);
+        return dataSources().map(DataSources::databaseUrl).allMatch(DataSources::isTarn);
     }
 
     private boolean isInMemory() {
         return dataSources().findAny().isPresent()
-                && dataSources().map(DataSources::url).allMatch(url -> url.startsWith(DataSources.IN_MEMORY_PREFIX));
+                && dataSources()
+                        .map(DataSources::databaseUrl)
+                        .allMatch(url -> url.startsWith(DataSources.IN_MEMORY_PREFIX));
     }
 
     private boolean isSchemaManaged() {
-        return context.getEnvironment()
-                        .containsProperty("spring.jpa.properties.jakarta.persistence.schema-generation.database.action")
+        // A migration tool with its own URL does not report the application's data source as managed.
+        return Stream.of(
+                                "spring.jpa.properties.jakarta.persistence.schema-generation.database.action",
+                                "spring.flyway.url",
+                                "spring.liquibase.url")
+                        .anyMatch(context.getEnvironment()::containsProperty)
                 || context.getBeanProvider(SchemaManagementProvider.class).stream()
                         .flatMap(provider -> dataSources().map(provider::getSchemaManagement))
                         .anyMatch(SchemaManagement.MANAGED::equals);

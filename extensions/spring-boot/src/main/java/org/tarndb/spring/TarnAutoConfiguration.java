@@ -9,6 +9,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.tarndb.jdbc.TarnDataSource;
 import org.tarndb.micrometer.TarnMetrics;
 
 /** The auto-configuration that gives Tarn the defaults of Spring Boot's built-in embedded databases. */
@@ -47,8 +48,12 @@ public final class TarnAutoConfiguration {
         @Bean
         MeterBinder tarnMetrics(ApplicationContext context) {
             return registry -> context.getBeansOfType(DataSource.class).forEach((name, dataSource) -> {
-                if (DataSources.isTarn(DataSources.url(dataSource))) {
-                    new TarnMetrics(dataSource, Tags.of("name", name)).bindTo(registry);
+                String url = DataSources.databaseUrl(dataSource);
+                if (DataSources.isTarn(url)) {
+                    // Only the embedded driver has access to the metrics.
+                    DataSource embedded =
+                            url.equals(DataSources.url(dataSource)) ? dataSource : new TarnDataSource(url);
+                    new TarnMetrics(embedded, Tags.of("name", name)).bindTo(registry);
                 }
             });
         }

@@ -14,6 +14,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.data.jdbc.test.autoconfigure.DataJdbcTest;
 import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
@@ -68,6 +69,15 @@ class SlicesTest {
             assertEquals(saved, notes.findTop5ByTitleStartingWithOrderById("a"));
             notes.deleteAll(saved);
             assertEquals(1, notes.count());
+        }
+    }
+
+    @Nested
+    @DataJdbcTest(properties = {PRODUCTION_URL, "tarn.driver=postgresql"})
+    class DataJdbcWithPostgresDriver extends DataJdbc {
+        @Test
+        void usesPostgresDriver(@Autowired JdbcTemplate jdbc) {
+            assertEquals(true, jdbc.execute((Connection connection) -> connection.isWrapperFor(PGConnection.class)));
         }
     }
 

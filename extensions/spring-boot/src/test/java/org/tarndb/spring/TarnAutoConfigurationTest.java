@@ -25,8 +25,12 @@ import org.jooq.SQLDialect;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quartz.Scheduler;
 import org.quartz.impl.calendar.HolidayCalendar;
+import org.quartz.impl.jdbcjobstore.PostgreSQLDelegate;
+import org.quartz.impl.jdbcjobstore.StdJDBCDelegate;
 import org.springframework.batch.core.BatchStatus;
 import org.springframework.batch.core.job.Job;
 import org.springframework.batch.core.job.builder.JobBuilder;
@@ -41,6 +45,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
 import org.springframework.boot.session.jdbc.autoconfigure.JdbcSessionAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -54,9 +59,37 @@ import org.springframework.transaction.PlatformTransactionManager;
 class TarnAutoConfigurationTest {
     @Test
     void initializesInMemoryDatabaseForEveryModule() throws Exception {
+        String url = runEveryModule("embedded");
+        assertThrows(SQLException.class, () -> DriverManager.getConnection(url + ";create=false"));
+    }
+
+    @Test
+    @Tag("slow")
+    void switchesToPostgresDriver() throws Exception {
+        assertTrue(runEveryModule("postgresql").startsWith("jdbc:postgresql:"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"org.postgresql", "org.tarndb.server"})
+    void namesMissingDependencies(String hiddenPackage) {
+        new ApplicationContextRunner()
+                .withClassLoader(new FilteredClassLoader(hiddenPackage))
+                .withPropertyValues("tarn.driver=postgresql")
+                .withConfiguration(
+                        AutoConfigurations.of(TarnAutoConfiguration.class, DataSourceAutoConfiguration.class))
+                .run(context ->
+                        assertTrue(context.getStartupFailure().getMessage().contains("org.tarndb:tarn-server")));
+    }
+
+    /** Returns the URL of the application's pool. */
+    private static String runEveryModule(String driver) throws Exception {
         String url;
-        try (ConfigurableApplicationContext context =
-                SpringApplication.run(TestApplication.class, "--spring.quartz.job-store-type=jdbc")) {
+        try (ConfigurableApplicationContext context = SpringApplication.run(
+                TestApplication.class,
+                "--spring.quartz.job-store-type=jdbc",
+                "--tarn.driver=" + driver,
+                "--spring.quartz.properties.org.quartz.jobStore.driverDelegateClass="
+                        + (driver.equals("embedded") ? StdJDBCDelegate.class : PostgreSQLDelegate.class).getName())) {
             url = context.getBean(HikariDataSource.class).getJdbcUrl();
             assertEquals(0, context.getBean(Tickets.class).count());
             assertEquals(1, context.getBean(Notes.class).count());
@@ -91,7 +124,7 @@ class TarnAutoConfigurationTest {
                             .queryForList("TABLE batch_job_execution")
                             .size());
         }
-        assertThrows(SQLException.class, () -> DriverManager.getConnection(url + ";create=false"));
+        return url;
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.batch.core.BatchStatus;
 import org.springframework.batch.core.configuration.support.MapJobRegistry;
@@ -42,15 +43,26 @@ class SpringBatchTest {
 
     @Test
     void restartsFailedJobAfterLastCommittedChunk(DataSource dataSource) throws Exception {
+        JdbcJobRepositoryFactoryBean factory = new JdbcJobRepositoryFactoryBean();
+        factory.setDatabaseType("POSTGRES");
+        restartFailedJob(factory, dataSource);
+    }
+
+    @Test
+    @Tag("slow")
+    @TarnDatabase(driver = TarnDatabase.Driver.POSTGRESQL)
+    void detectsDatabaseThroughPostgresDriver(DataSource dataSource) throws Exception {
+        restartFailedJob(new JdbcJobRepositoryFactoryBean(), dataSource);
+    }
+
+    private static void restartFailedJob(JdbcJobRepositoryFactoryBean factory, DataSource dataSource) throws Exception {
         new ResourceDatabasePopulator(new ClassPathResource("org/springframework/batch/core/schema-postgresql.sql"))
                 .execute(dataSource);
         JdbcTemplate jdbc = new JdbcTemplate(dataSource);
         jdbc.execute("CREATE TABLE target (n int PRIMARY KEY CONSTRAINT poison CHECK (n <> 25))");
         JdbcTransactionManager transactions = new JdbcTransactionManager(dataSource);
-        JdbcJobRepositoryFactoryBean factory = new JdbcJobRepositoryFactoryBean();
         factory.setDataSource(dataSource);
         factory.setTransactionManager(transactions);
-        factory.setDatabaseType("POSTGRES");
         factory.afterPropertiesSet();
         JobRepository repository = factory.getObject();
         Step copy = new StepBuilder("copy", repository)

@@ -1,11 +1,11 @@
 package org.tarndb.benchmarks.compare;
 
-import java.sql.SQLException;
 import static org.tarndb.benchmarks.compare.PostgresPrograms.finish;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;

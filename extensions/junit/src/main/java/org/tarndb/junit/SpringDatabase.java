@@ -1,0 +1,165 @@
+package org.tarndb.junit;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationContext;
+
+/**
+ * The database of a Spring application context. Each fork takes over the name of its predecessor, so the application
+ * keeps its own data source and pool settings. Not thread-safe; {@link SpringTests} serializes the callers.
+ */
+final class SpringDatabase implements DisposableBean {
+    private static final boolean HAS_HIKARI = OpenDatabase.isPresent("com.zaxxer.hikari.HikariDataSource");
+
+    /** The template of each list of steps. That of the empty list is the state after the application's startup. */
+    private final Map<List<Class<? extends DatabaseSetup>>, OpenDatabase> templates = new HashMap<>();
+
+    private final List<DataSource> pools = new ArrayList<>();
+    private OpenDatabase current = OpenDatabase.create();
+    private List<Class<? extends DatabaseSetup>> currentSteps = List.of();
+    private boolean destroyed;
+
+    OpenDatabase current() {
+        return current;
+    }
+
+    /** Finds the data sources that connect to this database, and fails if there are none. */
+    void findPools(ApplicationContext context) {
+        if (!pools.isEmpty()) {
+            return;
+        }
+        ExtensionConfigurationException failure = new ExtensionConfigurationException(
+                "@TarnDatabase requires a DataSource bean that connects to spring.datasource.url");
+        for (DataSource bean : BeanFactoryUtils.beansOfTypeIncludingAncestors(context, DataSource.class)
+                .values()) {
+            try (Connection connection = bean.getConnection()) {
+                if (connection.getMetaData().getURL().contains(current.name())) {
+                    pools.add(bean);
+                }
+            } catch (SQLException | RuntimeException e) {
+                // The tests may not need the application's other databases.
+                failure.addSuppressed(e);
+            }
+        }
+        if (pools.isEmpty()) {
+            throw failure;
+        }
+    }
+
+    SavedState save() {
+        templates.computeIfAbsent(List.of(), steps -> current.fork());
+        return new SavedState();
+    }
+
+    /** Switches to the template of the given steps, unless the database already derives from it. */
+    void select(TarnDatabase settings) throws SQLException {
+        List<Class<? extends DatabaseSetup>> steps = List.of(settings.value());
+        if (steps.equals(currentSteps)) {
+            return;
+        }
+        OpenDatabase template = templates.get(steps);
+        if (template == null) {
+            replaceWithForkOf(Objects.requireNonNull(templates.get(List.of())));
+            current.setUp(steps, settings.driver());
+            template = current.fork();
+            templates.put(steps, template);
+        }
+        replaceWithForkOf(template);
+        currentSteps = steps;
+    }
+
+    private void replaceWithForkOf(OpenDatabase template) throws SQLException {
+        if (current.owner().isValid(0)) {
+            advanceSequences(template.owner(), blockSequences(current.owner()));
+        }
+        current.close();
+        current = template.forkAs(current.name());
+        // Other pools validate a connection before they lend it.
+        if (HAS_HIKARI) {
+            for (DataSource pool : pools) {
+                if (pool.isWrapperFor(HikariDataSource.class)) {
+                    evictConnections(pool.unwrap(HikariDataSource.class));
+                }
+            }
+        }
+    }
+
+    /** Repeats the eviction if the pool was just adding a connection to the previous database. */
+    private static void evictConnections(HikariDataSource pool) throws SQLException {
+        while (pool.isRunning()) {
+            pool.getHikariPoolMXBean().softEvictConnections();
+            try (Connection connection = pool.getConnection()) {
+                if (connection.isValid(0)) {
+                    return;
+                }
+                pool.evictConnection(connection);
+            }
+        }
+    }
+
+    /**
+     * Returns the last value of each sequence that has allocated blocks. Hibernate keeps the rest
+     * of a block for later tests, and would generate duplicates if the sequence returned that block again.
+     */
+    private static Map<String, Long> blockSequences(Connection connection) throws SQLException {
+        Map<String, Long> values = new HashMap<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT format('%I.%I', schemaname, sequencename), last_value"
+                        + " FROM pg_catalog.pg_sequences WHERE increment_by > 1 AND last_value IS NOT NULL")) {
+            while (rows.next()) {
+                values.put(rows.getString(1), rows.getLong(2));
+            }
+        }
+        return values;
+    }
+
+    private static void advanceSequences(Connection connection, Map<String, Long> values) throws SQLException {
+        for (Map.Entry<String, Long> sequence : values.entrySet()) {
+            try (PreparedStatement advance =
+                    connection.prepareStatement("SELECT setval(?, greatest(last_value, ?)) FROM pg_catalog.pg_sequences"
+                            + " WHERE format('%I.%I', schemaname, sequencename) = ?")) {
+                advance.setString(1, sequence.getKey());
+                advance.setLong(2, sequence.getValue());
+                advance.setString(3, sequence.getKey());
+                advance.executeQuery().next();
+            }
+        }
+    }
+
+    @Override
+    public void destroy() throws SQLException {
+        destroyed = true;
+        current.close();
+        for (OpenDatabase template : templates.values()) {
+            template.close();
+        }
+    }
+
+    /** The state of the database before a test or a test class. */
+    final class SavedState {
+        private final OpenDatabase fork = current.fork();
+        private final List<Class<? extends DatabaseSetup>> steps = currentSteps;
+
+        void restore() throws SQLException {
+            try (fork) {
+                if (!destroyed) {
+                    replaceWithForkOf(fork);
+                    currentSteps = steps;
+                }
+            }
+        }
+    }
+}
