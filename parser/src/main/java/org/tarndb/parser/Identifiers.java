@@ -17,6 +17,22 @@ import org.tarndb.parser.grammar.Tokenizer;
 public final class Identifiers {
     private static final Pattern PLAIN = Pattern.compile("[a-z_][a-z0-9_]*");
 
+    /** The keywords that PostgreSQL quotes, because it restricts their use as names. */
+    private static final Set<String> RESTRICTED = Set.of("""
+            all analyse analyze and any array as asc asymmetric authorization between bigint binary bit boolean both
+            case cast char character check coalesce collate collation column concurrently constraint create cross
+            current_catalog current_date current_role current_schema current_time current_timestamp current_user dec
+            decimal default deferrable desc distinct do else end except exists extract false fetch float for foreign
+            freeze from full grant greatest group grouping having ilike in initially inner inout int integer intersect
+            interval into is isnull join json json_array json_arrayagg json_exists json_object json_objectagg
+            json_query json_scalar json_serialize json_table json_value lateral leading least left like limit
+            localtime localtimestamp merge_action national natural nchar none normalize not notnull null nullif
+            numeric offset on only or order out outer overlaps overlay placing position precision primary real
+            references returning right row select session_user setof similar smallint some substring symmetric
+            system_user table tablesample then time timestamp to trailing treat trim true union unique user using
+            values varchar variadic verbose when where window with xmlattributes xmlconcat xmlelement xmlexists
+            xmlforest xmlnamespaces xmlparse xmlpi xmlroot xmlserialize xmltable""".split("\\s"));
+
     private Identifiers() {}
 
     /** Returns an identifier that is quoted only if necessary. */
@@ -45,9 +61,9 @@ public final class Identifiers {
         return new QualifiedName(parts.stream().map(Identifiers::of).toList(), Position.NONE);
     }
 
-    /** Returns the SQL text of a name, in quotes only if necessary. */
+    /** Returns the SQL text of a name, in quotes only if Tarn or PostgreSQL needs them. */
     public static String quote(String name) {
-        return of(name).quoted() ? '"' + name.replace("\"", "\"\"") + '"' : name;
+        return of(name).quoted() || RESTRICTED.contains(name) ? '"' + name.replace("\"", "\"\"") + '"' : name;
     }
 
     /**

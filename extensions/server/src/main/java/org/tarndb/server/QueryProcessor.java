@@ -34,8 +34,6 @@ import org.tarndb.storage.type.TypeOids;
 /** The message loop of an authenticated connection, with the simple and the extended query protocol. */
 final class QueryProcessor {
     /** The type {@code oid}, which Tarn treats as bigint although it has four bytes. */
-    private static final int OID_OID = 26;
-
     private static final String MESSAGE_TYPES = "BESDPQCHXFdcf";
 
     private static final int UNKNOWN_OID = TypeOids.of(SqlType.UNKNOWN);
@@ -262,10 +260,6 @@ final class QueryProcessor {
         Parameters values = new Parameters(count);
         for (int i = 0; i < count; i++) {
             SqlType type = ValueReader.transferType(types.get(i));
-            if (binary.test(i) && statement.parameterOid(i) == OID_OID) {
-                values.set(i, type, ValueReader.readOid(in));
-                continue;
-            }
             values.set(i, type, ValueReader.read(in, type, binary.test(i), session.zone()));
         }
         IntPredicate binaryColumns = readFormats(statement.columns().size());

@@ -70,6 +70,7 @@ final class CallBuilder {
                 builders.expressions.optional(context.filter),
                 nullTreatment(context),
                 over,
+                null,
                 builders.source.position(context));
     }
 
@@ -159,8 +160,12 @@ final class CallBuilder {
         } else if (range != null) {
             arguments.add(range.start == null ? defaultStart(range) : expression(range.start));
             addIfPresent(arguments, range.length);
+            return call(context, arguments)
+                    .withSyntax(arguments.size() == 2 ? "SUBSTRING(0 FROM 1)" : "SUBSTRING(0 FROM 1 FOR 2)");
         }
-        return call(context, arguments);
+        return range != null && range.SIMILAR() != null
+                ? call(context, arguments).withSyntax("SUBSTRING(0 SIMILAR 1 ESCAPE 2)")
+                : call(context, arguments);
     }
 
     /** Returns the literal 1, the implicit start of {@code SUBSTRING(s FOR n)}. */
@@ -178,6 +183,8 @@ final class CallBuilder {
             arguments.add(expression(range.replacement));
             arguments.add(expression(range.start));
             addIfPresent(arguments, range.length);
+            return call(context, arguments)
+                    .withSyntax("OVERLAY(0 PLACING 1 FROM 2" + (range.length == null ? ")" : " FOR 3)"));
         }
         return call(context, arguments);
     }
@@ -186,23 +193,26 @@ final class CallBuilder {
         TrimOperandsContext operands = context.trimOperands();
         TrimSideContext side = operands.trimSide();
         String name = side == null || side.BOTH() != null ? "btrim" : side.LEADING() != null ? "ltrim" : "rtrim";
-        return call(
+        FunctionCall call = call(
                 name,
                 builders.source.position(context),
                 builders.expressions.optional(operands.source),
                 builders.expressions.optional(operands.first),
                 builders.expressions.optional(operands.last));
+        String words = side == null ? "BOTH" : side.getText().toUpperCase(Locale.ROOT);
+        int count = call.arguments().size();
+        return count > 2 ? call : call.withSyntax("TRIM(" + words + (count == 2 ? " 1" : "") + " FROM 0)");
     }
 
     /** Builds the call that keyword syntax stands for. Null arguments are omitted. */
-    static Expression call(String name, Position position, @Nullable Expression... arguments) {
+    static FunctionCall call(String name, Position position, @Nullable Expression... arguments) {
         return FunctionCall.of(
                 new Identifier(name, false, position),
                 Arrays.stream(arguments).filter(Objects::nonNull).toList());
     }
 
     /** Builds an ordinary call named after the first token. */
-    private Expression call(ParserRuleContext context, List<Expression> arguments) {
+    private FunctionCall call(ParserRuleContext context, List<Expression> arguments) {
         return FunctionCall.of(builders.names.identifier(context.getStart()), arguments);
     }
 

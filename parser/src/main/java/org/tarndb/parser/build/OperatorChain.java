@@ -185,10 +185,11 @@ final class OperatorChain {
         }
         if (operation instanceof ZoneOperationContext zone) {
             return CallBuilder.call(
-                    "timezone",
-                    left.position(),
-                    zone.LOCAL() == null ? operand(zone.operand(), Precedence.TIME_ZONE) : null,
-                    left);
+                            "timezone",
+                            left.position(),
+                            zone.LOCAL() == null ? operand(zone.operand(), Precedence.TIME_ZONE) : null,
+                            left)
+                    .withSyntax(zone.LOCAL() == null ? "(1 AT TIME ZONE 0)" : "(0 AT LOCAL)");
         }
         if (operation instanceof CollateClauseContext collate) {
             return new Collate(left, builders.types.isAscii(collate.collation()), left.position());
@@ -255,7 +256,8 @@ final class OperatorChain {
             }
             bounds.addAll(row.values());
         }
-        return CallBuilder.call("overlaps", left.position(), bounds.toArray(Expression[]::new));
+        return CallBuilder.call("overlaps", left.position(), bounds.toArray(Expression[]::new))
+                .withSyntax("((0, 1) OVERLAPS (2, 3))");
     }
 
     private Expression truthTest(Expression left, ParserRuleContext test, boolean negated) {

@@ -241,6 +241,16 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitFunctionCall(FunctionCall node) {
+        if (node.syntax() != null) {
+            node.syntax().chars().forEach(c -> {
+                if (Character.isDigit(c)) {
+                    out.expression(node.arguments().get(c - '0'), Precedence.PRIMARY);
+                } else {
+                    out.add(Character.toString(c));
+                }
+            });
+            return out;
+        }
         // These two functions cannot be called with an ordinary argument list.
         String keyword = node.name().last().quoted() ? "" : node.name().toString();
         List<Expression> arguments = node.arguments();

@@ -13,7 +13,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -74,6 +76,7 @@ public final class BindContext {
     private References references = new References();
     private @Nullable EvaluationContext statement;
     private @Nullable VariableBinder variables;
+    private @Nullable Bindings bindings;
     private int depth;
 
     /** The search path and user of the statement, which apply to the bodies of functions even in stored SQL. */
@@ -152,6 +155,30 @@ public final class BindContext {
     /** Returns whether a column reference may stand for an aggregate or a set, so that inlining must not drop it. */
     boolean hasVirtualColumns() {
         return root == this && !isIndex;
+    }
+
+    /** Starts to record what each node is bound to. */
+    public BindContext withBindings() {
+        bindings = new Bindings();
+        return this;
+    }
+
+    public @Nullable Bindings bindings() {
+        return bindings;
+    }
+
+    /** Records the outputs of a query or the columns of a FROM item, if {@link #bindings} are recorded. */
+    public void recordColumns(Node node, List<OutputColumn> columns) {
+        if (bindings != null) {
+            bindings.columns().put(node, columns);
+        }
+    }
+
+    Expr record(Expression node, Expr bound) {
+        if (bindings != null) {
+            bindings.expressions().put(node, bound);
+        }
+        return bound;
     }
 
     public BindContext withoutInlining() {

@@ -234,12 +234,11 @@ public final class Coercer {
         if (expr instanceof ParameterRef parameter && other.kind() != TypeKind.UNKNOWN) {
             parameters.setTarget(parameter.index(), other);
         }
-        if (other.baseType().equals(SqlType.NAME)) {
-            return coerce(coerce(expr, other.unconstrained()), other);
-        }
         return coerce(
                 expr,
-                expr instanceof ParameterRef && other.kind().isInteger() ? SqlType.BIGINT : other.unconstrained());
+                expr instanceof ParameterRef && other.kind().isInteger() && !other.equals(SqlType.OID)
+                        ? SqlType.BIGINT
+                        : other.unconstrained());
     }
 
     /** Converts the argument of a clause, such as WHERE or LIMIT, with an assignment cast. */

@@ -82,7 +82,7 @@ public final class ExpressionBinder {
     public Expr bindOperand(Expression node) {
         context.enter();
         try {
-            return node.accept(new NodeBinder(this, context));
+            return context.record(node, node.accept(new NodeBinder(this, context)));
         } catch (TarnException e) {
             throw StatementErrors.locate(node, e);
         } finally {
@@ -233,7 +233,9 @@ public final class ExpressionBinder {
     /** Binds a value with its label and domain. See {@link #bindAssigned} if it has a target. */
     public OutputColumn bindItem(Expression node, @Nullable ColumnDef target) {
         if (target == null && node instanceof ColumnReference reference) {
-            return column(reference);
+            OutputColumn column = column(reference);
+            context.record(node, context.domains().set(node, column.domain(), column.expr()));
+            return column;
         }
         Expr value = target == null ? bindOperand(node) : bindAssigned(node, target);
         return OutputColumn.of(target == null ? ColumnLabels.of(node, subqueryLabels) : target.name(), value)

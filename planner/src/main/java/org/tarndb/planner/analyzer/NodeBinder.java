@@ -210,9 +210,6 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             return cast(array, type);
         }
         Expr operand = binder.bindFor(node.operand(), type);
-        if (operand.type().kind().isInteger() && node.type().builtinName().equals("char")) {
-            throw StatementErrors.unsupported("casting an integer to \"char\"", node);
-        }
         return cast(operand, type);
     }
 
@@ -365,6 +362,9 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             call = context.call(context.resolve("nullif", widened), widened);
         }
         TypeKind common = call.type().kind();
+        if (common == TypeKind.VARCHAR) {
+            return coercer.coerce(call, Collation.of(call.type()).passTo(SqlType.TEXT));
+        }
         boolean comparable =
                 common.isInteger() || common.isDateTime() || first.kind().isApproximate();
         return comparable && first.kind() != common && first.kind() != TypeKind.UNKNOWN
@@ -604,6 +604,9 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     private Expr subscripted(Expression node) {
         Expr operand = binder.bind(node);
+        if (operand.type().equals(SqlType.NAME)) {
+            return Call.of("_pg_name_bytes", operand);
+        }
         if (operand.type().kind() != TypeKind.ARRAY
                 && operand.type().kind() != TypeKind.JSONB
                 && !ColumnPart.hasSubscripts(operand.type(), "[]")) {

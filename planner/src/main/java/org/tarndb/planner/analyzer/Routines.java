@@ -122,8 +122,7 @@ public final class Routines {
             throw StatementErrors.unsupported("type " + SqlPrinter.print(node.type()) + " in a routine", node);
         }
         ColumnDef value = node.ofColumn() ? column(node.type().name(), names) : TypeNames.declare(node.type(), names);
-        SqlType base = value.type().baseType();
-        boolean keeps = value.domain() != null || base.equals(SqlType.NAME) || base.equals(SqlType.OID);
+        boolean keeps = value.domain() != null;
         return new Parameter(
                 new ColumnDef(name, keeps ? value.type() : value.type().unconstrained(), true, null)
                         .withDomain(value.domain()),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
@@ -15,19 +16,25 @@ import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
+import org.tarndb.storage.type.TypeOids;
 
 /** The names of the columns of one input row, which is the concatenation of some FROM items. Not thread-safe. */
 public final class RowScope implements Scope {
@@ -281,7 +288,14 @@ public final class RowScope implements Scope {
     public @Nullable OutputColumn column(QualifiedName name) {
         QualifiedName qualifier = name.qualifier();
         if (qualifier == null) {
-            return find(visible, name.last());
+            OutputColumn column = find(visible, name.last());
+            return column != null || !isTableColumn(name)
+                    ? column
+                    : find(
+                            relations.stream()
+                                    .flatMap(item -> Stream.ofNullable(tableColumn(item, name)))
+                                    .toList(),
+                            name.last());
         }
         Relation relation = relation(qualifier);
         if (relation == null) {
@@ -289,10 +303,47 @@ public final class RowScope implements Scope {
         }
 
         OutputColumn column = find(relation.columns, name.last());
+        column = column == null && isTableColumn(name) ? tableColumn(relation, name) : column;
         if (column == null) {
             throw undefinedColumn(name, relation.columns);
         }
         return column;
+    }
+
+    private static boolean isTableColumn(QualifiedName name) {
+        return name.last().text().equals("ctid") || name.last().text().equals("tableoid");
+    }
+
+    /** Returns {@code ctid} or {@code tableoid}, or null if the item has no such system column. */
+    private static @Nullable OutputColumn tableColumn(Relation item, QualifiedName name) {
+        ObjectName origin =
+                item.columns.isEmpty() ? null : item.columns.get(0).column().table();
+        if (origin == null
+                || item.hidden.isEmpty()
+                || !(item.source instanceof NamedTable named)
+                || !named.name().last().text().equals(origin.name())) {
+            return null;
+        }
+        TableDef table = item.table != null && item.table.name().equals(origin) ? item.table : null;
+        SystemRelation catalog = origin.schema().equals(Catalog.PG_CATALOG) ? SystemRelation.find(origin.name()) : null;
+        Expr key = item.hidden.get(0);
+        if (name.last().text().equals("ctid")) {
+            return table == null ? null : tableColumn("ctid", new CastExpr(key, SystemType.TID), origin);
+        }
+        if (table == null && catalog == null) {
+            return null;
+        }
+        Expr oid = new Literal(
+                SqlType.OID,
+                table != null
+                        ? TypeOids.ofObject(table.id())
+                        : Objects.requireNonNull(catalog).oid());
+        return tableColumn("tableoid", unlessMissing(item, oid), origin);
+    }
+
+    /** The origin makes reading the column require the privilege on the table. */
+    private static OutputColumn tableColumn(String name, Expr value, ObjectName table) {
+        return new OutputColumn(value, new ResultColumn(name, name, value.type(), value.nullable(), table));
     }
 
     /** Makes a system column of the first item available to this scope, but not to its subqueries or to {@code *}. */
@@ -309,6 +360,20 @@ public final class RowScope implements Scope {
                         && find(relations.get(0).columns, name.last()) == null
                 ? systemColumn
                 : null;
+    }
+
+    /** Returns the FROM item that supplies the result of {@link #column}, or null if a join computes it. */
+    public @Nullable TableReference sourceOf(QualifiedName name, OutputColumn column) {
+        QualifiedName qualifier = name.qualifier();
+        Expr value = column.expr() instanceof CastExpr cast ? cast.operand() : column.expr();
+        return relations.stream()
+                .filter(item -> qualifier != null
+                        ? item.matches(qualifier)
+                        : item.hidden.contains(value)
+                                || OutputColumn.exprs(item.columns).contains(value))
+                .findFirst()
+                .map(Relation::source)
+                .orElse(null);
     }
 
     static TarnException undefinedColumn(QualifiedName name, List<OutputColumn> candidates) {
@@ -368,6 +433,11 @@ public final class RowScope implements Scope {
             return relation.columns.get(0).expr();
         }
         Expr row = type == null ? rowOf(relation.columns) : new RowValue(OutputColumn.exprs(relation.columns), type);
+        return unlessMissing(relation, row);
+    }
+
+    /** Returns a value that is NULL if an outer join has found no row of an item. */
+    private static Expr unlessMissing(Relation relation, Expr row) {
         if (relation.hidden.isEmpty() || !relation.hidden.get(0).nullable()) {
             return row;
         }

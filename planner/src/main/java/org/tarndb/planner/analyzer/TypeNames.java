@@ -100,7 +100,10 @@ public final class TypeNames {
     private static SqlType builtin(TypeName name) {
         SqlType type;
         try {
-            type = BuiltinTypes.find(name.builtinName(), name.modifiers());
+            // The parser turns the keyword CHAR into bpchar, so this name was quoted.
+            type = name.builtinName().equals("char")
+                    ? SqlType.BYTE_CHAR
+                    : BuiltinTypes.find(name.builtinName(), name.modifiers());
         } catch (TarnException e) {
             throw StatementErrors.locate(name, e);
         }

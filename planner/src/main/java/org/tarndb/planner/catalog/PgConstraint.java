@@ -2,17 +2,21 @@ package org.tarndb.planner.catalog;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A primary key, unique, foreign key, check or trigger constraint.
@@ -29,16 +33,10 @@ public record PgConstraint(
         @Nullable CheckDef check,
         boolean onDomain,
         @Nullable TriggerDef trigger) {
-    private static final Pattern WORD = Pattern.compile("'[^']*+'|\"[^\"]*+\"|[\\p{L}\\w$.]++");
 
     /** Returns the clause that declares a constraint of a domain. */
-    public static String ofDomain(CheckDef check, boolean pretty) {
-        return check.condition().equals(DomainDef.NOT_NULL)
-                ? "NOT NULL"
-                : "CHECK ("
-                        + WORD.matcher(PgExpressions.print(check.sql(), pretty))
-                                .replaceAll(word -> word.group().equals("value") ? "VALUE" : "$0")
-                        + ")";
+    public static String ofDomain(CheckDef check) {
+        return check.condition().equals(DomainDef.NOT_NULL) ? "NOT NULL" : "CHECK (" + check.sql() + ")";
     }
 
     /** Returns {@code pg_constraint.contype}. */
@@ -83,27 +81,46 @@ public record PgConstraint(
         return (check == null || check.validated()) && (foreignKey == null || foreignKey.isValidated());
     }
 
-    public String definition(PgNames names, boolean pretty) {
-        return (trigger != null ? "TRIGGER" : condition(names, pretty))
+    public String definition(PgNames names, Definitions definitions, boolean pretty) {
+        return (trigger != null ? "TRIGGER" : condition(names, definitions, pretty))
                 + deferral().sql()
                 + (isValidated() ? "" : " NOT VALID");
     }
 
-    private String condition(PgNames names, boolean pretty) {
-        if (onDomain) {
-            return ofDomain(Objects.requireNonNull(check), pretty);
-        }
+    /** Returns the table or the domain. */
+    public SchemaObject owner(Catalog catalog) {
+        return onDomain ? Objects.requireNonNull(catalog.object(table.id())) : table;
+    }
+
+    /** Returns the quoted name of the column of a NOT NULL constraint. */
+    public String notNullColumn() {
+        return Identifiers.quote(table.columns().get(columns().get(0)).name());
+    }
+
+    public String check(Catalog catalog, Definitions definitions, boolean pretty) {
+        return definitions.expression(
+                Objects.requireNonNull(check).sql(),
+                owner(catalog),
+                new ColumnDef("", SqlType.BOOLEAN, true, null),
+                pretty);
+    }
+
+    private String condition(PgNames names, Definitions definitions, boolean pretty) {
         if (index == null) {
-            String list = PgRelation.columnList(table, columns());
-            return Objects.requireNonNull(check).notNull()
-                    ? "NOT NULL " + list.substring(1, list.length() - 1)
-                    : "CHECK (" + PgExpressions.print(check.sql(), pretty) + ")";
+            return type() == 'c'
+                    ? "CHECK (" + check(names.objects().catalog(), definitions, pretty) + ")"
+                    : onDomain ? "NOT NULL" : "NOT NULL " + notNullColumn();
         }
         String columns = PgRelation.columnList(table, columns());
         if (foreignKey == null) {
             return (index.isPrimaryKey() ? "PRIMARY KEY " : "UNIQUE ")
                     + (index.requireIndex().shape().nullsDistinct() ? "" : "NULLS NOT DISTINCT ")
-                    + columns;
+                    + columns
+                    + (index.requireIndex().shape().included().isEmpty()
+                            ? ""
+                            : " INCLUDE "
+                                    + PgRelation.columnList(
+                                            table, index.requireIndex().shape().included()));
         }
         return "FOREIGN KEY " + columns + " REFERENCES "
                 + names.printRelation(index.table().name()) + PgRelation.columnList(index.table(), indexColumns())

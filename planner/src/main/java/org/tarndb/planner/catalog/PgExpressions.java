@@ -1,44 +1,79 @@
 package org.tarndb.planner.catalog;
 
+import java.util.Collections;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.Literal;
-import org.tarndb.parser.ast.expression.Precedence;
-import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
 
-/** Stored expressions in the form that PostgreSQL displays. Only the outermost operation is adapted. */
+/**
+ * The values of type {@code pg_node_tree}. Their form is {@code {owner type,...} text, ...}: the OID of the object
+ * whose columns the expressions read, the OID and modifier of the type that each is assigned to, and their stored text.
+ */
 public final class PgExpressions {
-    /** The most common defaults, a number or one function call, which need no parser. */
-    private static final Pattern SIMPLE = Pattern.compile("\\d+|(?!(?i)not\\b)\\w+\\([^()]*\\)");
+    private static final Pattern TREE = Pattern.compile("(?s)\\{(\\d+) ([-\\d,:]+)} (.*)");
 
     private PgExpressions() {}
 
-    /** Returns an expression, with parentheses around an operator unless {@code pretty} is true. */
-    public static String print(String sql, boolean pretty) {
-        try {
-            return pretty
-                            || SIMPLE.matcher(sql).matches()
-                            || Precedence.of(new SqlParser().parseExpression(sql)) >= Precedence.PRIMARY
-                    ? sql
-                    : "(" + sql + ")";
-        } catch (ParseException e) {
-            // The expressions of an index form a list.
-            return sql;
-        }
+    /** Returns the tree of a list of expressions, or null if it is empty. */
+    public static @Nullable String tree(@Nullable SchemaObject owner, List<String> texts) {
+        return tree(owner, texts, Collections.nCopies(texts.size(), "0:-1"));
     }
 
-    /** Returns the default or the generation expression of a column, or null if it has neither. */
-    public static @Nullable String defaultOf(ColumnDef column) {
-        String sql = column.isGenerated() ? column.defaultSql() : column.displayedDefault();
-        Expression value = sql == null || SIMPLE.matcher(sql).matches() ? null : new SqlParser().parseExpression(sql);
-        if (value instanceof Literal.BooleanLiteral literal) {
-            return Boolean.toString(literal.value());
+    /** Returns the tree of the defaults that some columns have, or null if none has one. */
+    public static @Nullable String defaults(@Nullable SchemaObject owner, List<ColumnDef> columns) {
+        List<ColumnDef> defined =
+                columns.stream().filter(column -> column.defaultSql() != null).toList();
+        return tree(
+                owner,
+                defined.stream().map(ColumnDef::defaultSql).toList(),
+                defined.stream()
+                        .map(column -> column.typeOid() + ":" + TypeOids.modifier(column.type()))
+                        .toList());
+    }
+
+    private static @Nullable String tree(@Nullable SchemaObject owner, List<String> texts, List<String> types) {
+        return texts.isEmpty()
+                ? null
+                : "{" + (owner == null ? 0 : TypeOids.ofObject(owner.id())) + " "
+                        + String.join(",", types) + "} "
+                        + String.join(", ", texts);
+    }
+
+    /** Implements {@code pg_get_expr}. Returns null if the owner has been dropped. */
+    public static @Nullable String print(String tree, PgObjects objects, Definitions definitions, boolean pretty) {
+        Matcher parts = TREE.matcher(tree);
+        if (!parts.matches()) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "input is not an expression");
         }
-        return value instanceof Literal.StringLiteral
-                ? sql + "::" + column.type().unconstrained()
-                : sql;
+        SchemaObject owner = objects.catalog().object(TypeOids.objectIdOf(Long.parseLong(parts.group(1))));
+        if (owner == null && !parts.group(1).equals("0")) {
+            return null;
+        }
+        String[] types = parts.group(2).split(",", -1);
+        List<String> texts = types.length == 1
+                ? List.of(parts.group(3))
+                : ((RowConstructor) new SqlParser().parseExpression("ROW(" + parts.group(3) + ")"))
+                        .values().stream().map(SqlPrinter::print).toList();
+        StringJoiner printed = new StringJoiner(", ");
+        for (int i = 0; i < types.length; i++) {
+            String[] numbers = types[i].split(":", 2);
+            PgType type = objects.type(Long.parseLong(numbers[0]));
+            ColumnDef target = type == null || type.type().kind() == TypeKind.UNKNOWN
+                    ? null
+                    : new ColumnDef("", TypeOids.withModifier(type.type(), Integer.parseInt(numbers[1])), true, null);
+            printed.add(definitions.expression(texts.get(i), owner, target, pretty));
+        }
+        return printed.toString();
     }
 }

@@ -2,6 +2,7 @@ package org.tarndb.planner.catalog;
 
 import static org.tarndb.parser.Identifiers.quote;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -89,6 +91,11 @@ public record PgNames(PgObjects objects, SearchPath path) {
         return type.equals(find(List.of(type.name().name()), objects::type));
     }
 
+    /** Returns the qualifier of an extension's function or operator, which is empty if the schema is searched. */
+    public String prefix(String schema) {
+        return lookupOrder(path, objects.catalog()).contains(schema) ? "" : quote(schema) + ".";
+    }
+
     public String printRelation(ObjectName name) {
         return isVisible(name) ? quote(name.name()) : qualified(name);
     }
@@ -111,7 +118,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
             return isVisible(type) ? quote(name) : qualified(type.name());
         }
         if (!name.equals(type.type().shortName())) {
-            return name.equals("char") ? "\"char\"" : name;
+            return name;
         }
         return modifier == null
                 ? type.type().toString().replace("bpchar", "character")
@@ -120,10 +127,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
 
     /** Returns the name of the type of a parameter. */
     public String printType(ColumnDef value) {
-        SqlType base = value.type().baseType();
-        return value.domain() == null && (base.equals(SqlType.NAME) || base.equals(SqlType.OID))
-                ? value.type().toString()
-                : printType(Objects.requireNonNull(objects.type(value.typeOid())), null);
+        return printType(Objects.requireNonNull(objects.type(value.typeOid())), null);
     }
 
     /** Returns the visible routines with a name, except for temporary ones unless it is qualified. */
@@ -193,5 +197,21 @@ public record PgNames(PgObjects objects, SearchPath path) {
                 new @Nullable Object[] {"default value", null, null, "for " + qualified(object.name()) + "." + name};
             default -> new Object[] {address.kind().label(), schema, name, schema + "." + name};
         };
+    }
+
+    /** Joins the parts of a generated name, shortening the longer of the first two until the name fits. */
+    public static String compose(String table, String columns, String suffix) {
+        String separator = columns.isEmpty() ? "" : "_";
+        int tableBytes = table.getBytes(StandardCharsets.UTF_8).length;
+        int columnsBytes = columns.getBytes(StandardCharsets.UTF_8).length;
+        while (tableBytes + separator.length() + columnsBytes + 1 + suffix.length() > Identifier.MAX_BYTES) {
+            if (tableBytes > columnsBytes) {
+                tableBytes--;
+            } else {
+                columnsBytes--;
+            }
+        }
+        return Identifier.truncate(table, tableBytes) + separator + Identifier.truncate(columns, columnsBytes) + "_"
+                + suffix;
     }
 }

@@ -5,21 +5,25 @@ import static org.tarndb.parser.Identifiers.quote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
 /**
@@ -35,7 +39,10 @@ public record PgRelation(
         List<ColumnDef> systemColumns,
         @Nullable SchemaObject object,
         @Nullable IndexDef index) {
-    private static final Pattern CALL = Pattern.compile("(\\w+)\\([^()]*\\)");
+    private static final List<ColumnDef> SEQUENCE_COLUMNS = List.of(
+            new ColumnDef("last_value", SqlType.BIGINT, false, null),
+            new ColumnDef("log_cnt", SqlType.BIGINT, false, null),
+            new ColumnDef("is_called", SqlType.BOOLEAN, false, null));
 
     static PgRelation of(SchemaObject object) {
         return new PgRelation(TypeOids.ofObject(object.id()), object.name(), List.of(), object, null);
@@ -48,26 +55,49 @@ public record PgRelation(
 
     public List<ColumnDef> columns() {
         if (index == null) {
-            return object == null ? systemColumns : object.declaredColumns();
+            return object == null
+                    ? systemColumns
+                    : object.kind() == ObjectKind.SEQUENCE ? SEQUENCE_COLUMNS : object.declaredColumns();
         }
         TableDef table = table();
         List<ColumnDef> columns = new ArrayList<>();
         for (int ordinal : ordinals(index)) {
             int part = columns.size();
             if (ordinal == IndexColumn.EXPRESSION) {
-                Matcher call = CALL.matcher(
-                        Objects.requireNonNull(index.columns().get(part).expression()));
                 columns.add(new ColumnDef(
-                        call.matches() ? call.group(1) : "expr",
+                        unique(label(index.columns().get(part)), columns),
                         table.entries(index).type(part),
                         true,
                         null));
             } else {
                 ColumnDef column = table.columns().get(ordinal);
-                columns.add(new ColumnDef(column.name(), column.type(), true, null).withDomain(column.domain()));
+                columns.add(new ColumnDef(unique(column.name(), columns), column.type(), true, null)
+                        .withDomain(column.domain()));
             }
         }
         return columns;
+    }
+
+    private static String label(IndexColumn part) {
+        Expression value = new SqlParser().parseExpression(Objects.requireNonNull(part.expression()));
+        while (value instanceof Cast cast
+                && (cast.operand() instanceof FunctionCall || cast.operand() instanceof ColumnReference)) {
+            value = cast.operand();
+        }
+        return value instanceof FunctionCall call
+                ? call.name().last().text()
+                : value instanceof ColumnReference column
+                        ? column.name().last().text()
+                        : value instanceof Cast cast ? cast.type().name().last().text() : "expr";
+    }
+
+    private static String unique(String label, List<ColumnDef> others) {
+        List<String> taken = others.stream().map(ColumnDef::name).toList();
+        String name = label;
+        for (int i = 1; taken.contains(name); i++) {
+            name = label + i;
+        }
+        return name;
     }
 
     static long indexOid(long tableId, long indexId) {
@@ -94,7 +124,7 @@ public record PgRelation(
         return index != null
                 ? 'i'
                 : object == null
-                        ? 'v'
+                        ? (oid < SystemRelation.FIRST_VIEW_OID ? 'r' : 'v')
                         : object.kind().isRelation() ? object.kind().relkind() : 'c';
     }
 
@@ -109,9 +139,8 @@ public record PgRelation(
     }
 
     /** Returns the query of a user's view or materialized view, or null. */
-    public @Nullable String query() {
-        StoredSql query = index != null || object == null ? null : object.query();
-        return query == null ? null : query.text();
+    public @Nullable String query(Definitions definitions, boolean pretty) {
+        return index != null || object == null || object.query() == null ? null : definitions.query(object, pretty);
     }
 
     public IndexDef requireIndex() {
@@ -124,7 +153,7 @@ public record PgRelation(
     }
 
     /** Returns the column name or expression at a zero-based position of an index. */
-    public String indexColumn(int position) {
+    public String indexColumn(int position, Definitions definitions, boolean pretty) {
         List<IndexColumn> key = requireIndex().columns();
         String sql = position < key.size() ? key.get(position).expression() : null;
         if (sql == null) {
@@ -132,36 +161,38 @@ public record PgRelation(
                     .get(ordinals(requireIndex()).get(position))
                     .name());
         }
-        return CALL.matcher(sql).matches() ? sql : "(" + sql + ")";
+        String printed = definitions.expression(sql, object, null, pretty);
+        return new SqlParser().parseExpression(sql) instanceof FunctionCall ? printed : "(" + printed + ")";
     }
 
     /** Returns the CREATE INDEX statement in PostgreSQL's format, from which psql extracts the part after USING. */
-    public String indexDefinition(PgNames names, boolean pretty) {
+    public String indexDefinition(PgNames names, Definitions definitions, boolean pretty) {
         IndexShape shape = requireIndex().shape();
         return "CREATE " + (shape.unique() ? "UNIQUE " : "") + "INDEX " + quote(name.name()) + " ON "
                 + (pretty ? names.printRelation(table().name()) : PgNames.qualified(table().name())) + " USING "
                 + shape.method().sqlName() + " "
                 + IntStream.range(0, shape.columns().size())
-                        .mapToObj(this::keyPart)
+                        .mapToObj(i -> indexColumn(i, definitions, pretty) + keyOptions(i, definitions))
                         .collect(Collectors.joining(", ", "(", ")"))
                 + (shape.included().isEmpty() ? "" : " INCLUDE " + columnList(table(), shape.included()))
                 + (shape.nullsDistinct() ? "" : " NULLS NOT DISTINCT")
                 + (shape.parameters().isEmpty() ? "" : " WITH (" + parameters(shape.parameters()) + ")")
-                + (shape.predicate() == null ? "" : " WHERE " + PgExpressions.print(shape.predicate(), pretty));
+                + (shape.predicate() == null
+                        ? ""
+                        : " WHERE " + definitions.expression(shape.predicate(), object, null, pretty));
     }
 
-    private String keyPart(int position) {
+    private String keyOptions(int position, Definitions definitions) {
         IndexColumn part = requireIndex().columns().get(position);
         String nulls = part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST";
-        return indexColumn(position)
-                + operatorClass(part)
+        return operatorClass(part, definitions)
                 + (part.descending() ? " DESC" : "")
                 + (part.nullsFirst() == part.descending() ? "" : nulls);
     }
 
     /** Returns the operator class of a key part after a space, or an empty string for the default. */
-    public static String operatorClass(IndexColumn part) {
-        return (part.operatorClass() == null ? "" : " " + quote(part.operatorClass()))
+    public static String operatorClass(IndexColumn part, Definitions definitions) {
+        return (part.operatorClass() == null ? "" : " " + definitions.operatorClass(part.operatorClass()))
                 + (part.classParameters().isEmpty() ? "" : " (" + parameters(part.classParameters()) + ")");
     }
 

@@ -57,15 +57,18 @@ public final class PgRoutines {
         return parameter.pseudo() == null ? types.apply(parameter.value()) : parameter.typeName();
     }
 
-    /** Returns the parameter list without parentheses. {@code types} prints the name of a type. */
-    public static String arguments(RoutineDef routine, boolean withDefaults, Function<ColumnDef, String> types) {
+    /** Returns the parameter list without parentheses. {@code types} prints the name of a type. Null {@code defaults} omits them. */
+    public static String arguments(
+            RoutineDef routine, @Nullable Definitions defaults, Function<ColumnDef, String> types) {
         StringJoiner list = new StringJoiner(", ");
         for (Parameter parameter : routine.parameters()) {
-            String value = withDefaults
-                    ? (parameter.pseudo() == null
-                            ? PgExpressions.defaultOf(parameter.value())
-                            : parameter.value().defaultSql())
-                    : null;
+            String value = defaults == null || parameter.value().defaultSql() == null
+                    ? null
+                    : defaults.expression(
+                            parameter.value().defaultSql(),
+                            null,
+                            parameter.pseudo() == null ? parameter.value() : null,
+                            false);
             if (parameter.mode() != Mode.TABLE) {
                 list.add((parameter.mode() == Mode.IN && !routine.procedure() ? "" : parameter.mode() + " ")
                         + named(parameter, types)
@@ -107,12 +110,13 @@ public final class PgRoutines {
     }
 
     /** Returns the CREATE statement, which ends with a line break instead of a semicolon. */
-    public static String definition(RoutineDef routine, boolean orReplace, Function<ColumnDef, String> types) {
+    public static String definition(
+            RoutineDef routine, boolean orReplace, Definitions definitions, Function<ColumnDef, String> types) {
         ObjectName name = routine.name();
         StringBuilder sql = new StringBuilder(orReplace ? "CREATE OR REPLACE " : "CREATE ")
                 .append((routine.isAggregate() ? "AGGREGATE" : routine.kind()) + " ")
                 .append(name.isTemporary() ? "pg_temp" : quote(name.schema()))
-                .append("." + quote(name.name()) + "(" + arguments(routine, true, types) + ")\n");
+                .append("." + quote(name.name()) + "(" + arguments(routine, definitions, types) + ")\n");
         if (routine.isAggregate()) {
             AggregateBody body =
                     AggregateBody.of(new SqlParser().parse(routine.body().text()));
@@ -139,7 +143,7 @@ public final class PgRoutines {
         sql.append(options.isEmpty() ? "" : options + "\n");
         actual.settings().forEach((setting, value) -> sql.append(" SET " + setting(setting, value) + "\n"));
         if (routine.form() != RoutineDef.Form.STRING) {
-            return sql + sqlBody(routine) + "\n";
+            return sql + definitions.body(routine) + "\n";
         }
         String tag = "$" + routine.kind().label();
         while (routine.body().text().contains(tag)) {

@@ -63,7 +63,7 @@ public record PgTrigger(
     }
 
     /** Returns the internal triggers of a constraint. */
-    static Stream<PgTrigger> enforcing(PgConstraint constraint) {
+    public static Stream<PgTrigger> enforcing(PgConstraint constraint) {
         ForeignKeyDef key = constraint.foreignKey();
         if (key == null) {
             return constraint.index() == null || !constraint.deferral().isDeferrable()
@@ -169,15 +169,17 @@ public record PgTrigger(
     }
 
     /** Returns CREATE TRIGGER in PostgreSQL's format. Unless {@code pretty} is true, the table is qualified. */
-    public String definition(PgNames names, boolean pretty) {
+    public String definition(PgNames names, Definitions definitions, boolean pretty) {
         return definition(
                 names.objects().catalog(),
                 object -> object == relation && !pretty ? PgNames.qualified(object.name()) : names.print(object),
+                definitions,
                 pretty);
     }
 
     /** Returns CREATE TRIGGER with the names that a function prints for the tables and the trigger function. */
-    public String definition(Catalog catalog, Function<SchemaObject, String> names, boolean pretty) {
+    public String definition(
+            Catalog catalog, Function<SchemaObject, String> names, Definitions definitions, boolean pretty) {
         StringBuilder sql = new StringBuilder(trigger.constraintName() == null ? "CREATE" : "CREATE CONSTRAINT");
         sql.append(" TRIGGER ")
                 .append(quote(trigger.name()))
@@ -195,7 +197,7 @@ public record PgTrigger(
         sql.append(trigger.oldTable() == null ? "" : " OLD TABLE AS " + quote(trigger.oldTable()));
         sql.append(trigger.newTable() == null ? "" : " NEW TABLE AS " + quote(trigger.newTable()));
         sql.append(" FOR EACH ").append(trigger.level());
-        sql.append(trigger.condition() == null ? "" : " WHEN (" + condition(pretty) + ")");
+        sql.append(trigger.condition() == null ? "" : " WHEN (" + condition(definitions, pretty) + ")");
         return sql + " " + action(catalog, names);
     }
 
@@ -205,10 +207,10 @@ public record PgTrigger(
                 : columnNames().map(Identifiers::quote).collect(Collectors.joining(", ", "UPDATE OF ", ""));
     }
 
-    public @Nullable String condition(boolean pretty) {
+    public @Nullable String condition(Definitions definitions, boolean pretty) {
         return trigger.condition() == null
                 ? null
-                : PgExpressions.print(trigger.condition().text(), pretty);
+                : definitions.expression(trigger.condition().text(), relation, null, pretty);
     }
 
     /** Returns the EXECUTE FUNCTION clause. */

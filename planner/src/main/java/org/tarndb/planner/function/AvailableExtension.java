@@ -127,7 +127,10 @@ public final class AvailableExtension {
 
     /** Describes the functions of an installed extension. */
     public static List<FunctionInfo> describe(ExtensionDef installed) {
-        return of(installed).functions.describe(installed.name().schema()).toList();
+        return of(installed)
+                .functions
+                .describe(installed.name().schema(), false)
+                .toList();
     }
 
     /** Returns the type that a name in one of the extension's signatures denotes, or null for a built-in type. */

@@ -12,6 +12,7 @@ import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.DataType;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -57,11 +58,23 @@ public final class Coercions {
                         || (declared != null && Context.valueOf(declared.name()).compareTo(context) <= 0);
             }
         }
+        // An OID converts to an integer, and a string to one byte, only on assignment.
+        if (context == Context.IMPLICIT
+                && !from.equals(to)
+                && from.kind() != TypeKind.UNKNOWN
+                && (to.equals(SqlType.BYTE_CHAR)
+                        || (from.equals(SqlType.OID) && to.kind().isNumeric()))) {
+            return false;
+        }
+        if (from.equals(SystemType.NODE_TREE) && to.equals(SqlType.TEXT)) {
+            return true;
+        }
         if (from.kind() != to.kind()) {
             return requiredContext(from.kind(), to.kind()).compareTo(context) <= 0;
         }
         return switch (from.kind()) {
             case ARRAY -> isAllowed(from.element(), to.element(), context);
+            case SYSTEM -> from.equals(to);
             case ENUM -> from.enumDef().id() == to.enumDef().id();
             case ROW -> isRowAllowed(from, to, context);
             default -> true;

@@ -129,6 +129,11 @@ public final class FunctionDefinition implements Function {
         return new FunctionDefinition(other, declaration);
     }
 
+    /** Returns the name of a parameter's type. That of a pseudo-type is in upper case. */
+    public String parameterType(int position) {
+        return signature().typeOf(position).toString();
+    }
+
     public Kind kind() {
         return declaration.kind;
     }

@@ -176,8 +176,13 @@ public final class FunctionRegistry {
 
     /** Describes all overloads other than operators. */
     public List<FunctionInfo> describe() {
+        return describe(false);
+    }
+
+    /** Describes the overloads of either the operators or the functions. */
+    public List<FunctionInfo> describe(boolean operators) {
         return Stream.concat(builtIn.stream(), Stream.of(application))
-                .flatMap(index -> index.describe(Catalog.PG_CATALOG))
+                .flatMap(index -> index.describe(Catalog.PG_CATALOG, operators))
                 .toList();
     }
 
@@ -227,10 +232,10 @@ public final class FunctionRegistry {
             this.extension = extension;
         }
 
-        Stream<FunctionInfo> describe(String schema) {
+        Stream<FunctionInfo> describe(String schema, boolean operators) {
             return Declarations.of(library).stream()
                     .flatMap(declaration -> Signature.parseAll(declaration.signature, extension).stream()
-                            .filter(signature -> !Signature.isOperator(signature.name())
+                            .filter(signature -> Signature.isOperator(signature.name()) == operators
                                     && (extension == null || !signature.name().startsWith("[")))
                             .map(signature -> new FunctionInfo(
                                     schema,

@@ -1,6 +1,8 @@
 package org.tarndb.planner.function;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.Definitions;
+import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
@@ -14,6 +16,9 @@ public interface SessionCatalog {
 
     /** Returns the objects of a catalog as {@code pg_catalog} presents them. */
     PgObjects describe(Catalog catalog);
+
+    /** Returns a printer of stored SQL that uses some names. */
+    Definitions definitions(PgNames names);
 
     /** Returns the newest confirmed data. Reading it does not affect the session's transaction. */
     ReadView confirmed();

@@ -5,7 +5,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.query.PlanContext;
+import org.tarndb.planner.catalog.Definitions;
+import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.deparse.Deparser;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -71,6 +75,12 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     private Sequences counters() {
         return session.engine().database().sequences();
+    }
+
+    @Override
+    public Definitions definitions(PgNames names) {
+        return new Deparser(
+                names, session.zone(), () -> PlanContext.forAnalysis(confirmed(), session.engine()::systemViews));
     }
 
     @Override

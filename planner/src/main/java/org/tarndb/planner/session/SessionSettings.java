@@ -244,6 +244,8 @@ final class SessionSettings {
         defineStored("row_security", "on", BOOLEAN);
 
         defineStored("standard_conforming_strings", "on", "on|true");
+        defineStored("synchronize_seqscans", "on", BOOLEAN);
+        defineConstant("track_counts", "off");
         defineStored("synchronous_commit", "on", BOOLEAN + "|local");
         defineStored("transaction_timeout", "0", "0");
 

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
@@ -40,6 +41,7 @@ final class ActivityView {
         return view("pg_stat_activity", scan -> list(database, scan.services()))
                 .text("datname", b -> Catalog.SQL_NAME)
                 .column("pid int4", b -> b.connection.processId())
+                .column("usesysid", b -> PgObjects.userOid(b.connection.userId()))
                 .text("usename", b -> b.connection.user())
                 .text("application_name", b -> b.activity.applicationName())
                 .text("backend_type", b -> "client backend")

@@ -5,7 +5,6 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tarndb.planner.catalog.PgConstraint;
-import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -33,9 +32,11 @@ final class DomainViews {
 
     private static ViewBuilder<?> domains() {
         ViewBuilder<DomainDef> view = view("domains", DomainViews::visible).name("domain", DomainDef::name);
-        InformationSchema.addDataType(view, "text", DomainViews::column);
+        InformationSchema.addDataType(view, DomainViews::column);
         return InformationSchema.addUnderlyingType(view, DomainViews::column)
-                .column("domain_default text", domain -> PgExpressions.defaultOf(domain.value()))
+                .column(
+                        "domain_default text",
+                        (domain, scan) -> scan.definitions().defaultOf(domain.value(), null))
                 .key(Key.NAME, "domain_name");
     }
 
@@ -48,7 +49,6 @@ final class DomainViews {
         return view("domain_constraints", scan -> scan.selected().constraints().filter(PgConstraint::onDomain))
                 .name("constraint", c -> new ObjectName(c.table().name().schema(), c.name()))
                 .name("domain", c -> c.table().name())
-                .constants("is_deferrable text=NO, initially_deferred text=NO")
                 .key(Key.NAME, "domain_name", "constraint_name");
     }
 

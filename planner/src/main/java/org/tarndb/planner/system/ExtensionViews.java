@@ -27,8 +27,7 @@ final class ExtensionViews {
                         .column(
                                 "extrelocatable bool",
                                 extension -> isRelocatable(extension.name().name()))
-                        .column("extversion text", ExtensionDef::version)
-                        .constants("extconfig oid[], extcondition text[]"),
+                        .column("extversion text", ExtensionDef::version),
                 available("pg_available_extensions")
                         .column("default_version text", Extension::version)
                         .column("installed_version text", ExtensionViews::installedVersion)
@@ -36,7 +35,6 @@ final class ExtensionViews {
                 available("pg_available_extension_versions")
                         .column("version text", Extension::version)
                         .column("installed bool", (e, scan) -> e.version().equals(installedVersion(e, scan)))
-                        .constants("superuser bool=t")
                         .column("trusted bool", Extension::isTrusted)
                         .column("relocatable bool", extension -> isRelocatable(extension.name()))
                         .column("schema name", extension -> isRelocatable(extension.name()) ? null : Catalog.PG_CATALOG)

@@ -10,6 +10,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
@@ -40,6 +42,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
@@ -88,7 +91,8 @@ public final class InformationSchema {
     public InformationSchema(@Nullable Database database) {
         Stream.of(
                         List.of(schemata(), tables(), columns(), views(), sequences()),
-                        List.of(privileges("table_privileges", true), privileges("role_table_grants", false)),
+                        List.of(privileges()),
+                        UsageViews.all(),
                         DomainViews.all(),
                         RoutineViews.inInformationSchema(),
                         List.of(userDefinedTypes(), attributes()),
@@ -99,6 +103,9 @@ public final class InformationSchema {
                 .flatMap(List::stream)
                 .map(ViewBuilder::build)
                 .forEach(view -> tables.put(view.name(), view));
+        SystemRelation.all().stream()
+                .filter(relation -> !relation.name().startsWith("pg_"))
+                .forEach(relation -> tables.computeIfAbsent(relation.name(), ViewBuilder::empty));
         tables.replaceAll((name, view) ->
                 name.startsWith("tarn_") && !name.startsWith("tarn_job") ? view.forAdministrators() : view);
     }
@@ -148,11 +155,19 @@ public final class InformationSchema {
         return view(
                         "schemata",
                         scan -> Stream.concat(
-                                Stream.of(Catalog.INFORMATION_SCHEMA),
+                                Stream.of(Catalog.INFORMATION_SCHEMA, Catalog.PG_CATALOG),
                                 scan.catalog().schemas().stream()
                                         .filter(scan.context().session().searchPath()::canAccess)))
                 .text("catalog_name", schema -> Catalog.SQL_NAME)
-                .text("schema_name", schema -> schema);
+                .text("schema_name", schema -> schema)
+                .column(
+                        "schema_owner",
+                        (schema, scan) -> scan.catalog()
+                                .access()
+                                .nameOf(scan.catalog()
+                                        .access()
+                                        .acl(ObjectAddress.schema(schema))
+                                        .owner()));
     }
 
     private ViewBuilder<?> tables() {
@@ -189,7 +204,11 @@ public final class InformationSchema {
     private static ViewBuilder<?> views() {
         return view("views", scan -> scan.visible(ViewDef.class))
                 .name("table", ViewDef::name)
-                .text("view_definition", ViewDef::sql)
+                .column(
+                        "view_definition",
+                        (view, scan) -> scan.services().authorizer().owns(ObjectAddress.of(view))
+                                ? scan.definitions().query(view, false)
+                                : null)
                 .text("check_option", view -> view.checkOption().name())
                 .column("is_updatable varchar", InformationSchema::isUpdatable)
                 .column("is_insertable_into varchar", InformationSchema::isUpdatable)
@@ -199,8 +218,9 @@ public final class InformationSchema {
                 .key(Key.NAME, "table_name");
     }
 
-    private static ViewBuilder<?> privileges(String name, boolean includesPublic) {
-        return view(name, scan -> listPrivileges(scan, includesPublic))
+    private static ViewBuilder<?> privileges() {
+        return view("table_privileges", InformationSchema::listPrivileges)
+                .yesNo("with_hierarchy", p -> p.grant.privilege().equals("SELECT"))
                 .text("grantor", p -> p.grant.grantor())
                 .text("grantee", p -> p.grant.grantee())
                 .name("table", p -> p.table.name())
@@ -209,9 +229,9 @@ public final class InformationSchema {
                 .key(Key.NAME, "table_name");
     }
 
-    private static Stream<Privileged> listPrivileges(ViewBuilder.Scan scan, boolean includesPublic) {
+    private static Stream<Privileged> listPrivileges(ViewBuilder.Scan scan) {
         String user = scan.context().session().user();
-        List<String> users = includesPublic ? List.of(user, TableInfo.Grant.PUBLIC) : List.of(user);
+        List<String> users = List.of(user, TableInfo.Grant.PUBLIC);
         boolean all = scan.services().authorizer().isAdministrator();
         return scan.visible(SchemaObject.class)
                 .filter(InformationSchema::isListed)
@@ -238,6 +258,7 @@ public final class InformationSchema {
         return view("sequences", scan -> scan.visible(SequenceDef.class).filter(s -> !s.isIdentityIn(scan.catalog())))
                 .name("sequence", SequenceDef::name)
                 .text("data_type", s -> s.options().type().toString())
+                .column("numeric_precision", s -> numericPrecision(s.options().type()))
                 .text("start_value", s -> Long.toString(s.options().start()))
                 .text("increment", s -> Long.toString(s.options().increment()))
                 .text("maximum_value", s -> Long.toString(s.options().max()))
@@ -251,15 +272,22 @@ public final class InformationSchema {
                 .name("table", c -> c.table.name())
                 .text("column_name", c -> c.column.name())
                 .column("ordinal_position int4", c -> c.table.columnNumber(c.ordinal))
-                .text("column_default", c -> c.column.displayedDefault())
+                .column("dtd_identifier", c -> Integer.toString(c.table.columnNumber(c.ordinal)))
+                .column(
+                        "column_default",
+                        (c, scan) -> c.column.isGenerated()
+                                ? null
+                                : scan.definitions().defaultOf(c.column, c.table))
                 .yesNo("is_nullable", c -> c.column.isReportedNullable());
-        addDataType(view, "varchar", TableColumn::column).name("domain", c -> {
+        addDataType(view, TableColumn::column).name("domain", c -> {
             DomainDef domain = c.column.scalarDomain();
             return domain == null ? null : domain.name();
         });
         return addUnderlyingType(view, TableColumn::column)
                 .text("is_generated", c -> c.column.isGenerated() ? "ALWAYS" : "NEVER")
-                .text("generation_expression", c -> c.column.isGenerated() ? c.column.defaultSql() : null)
+                .column(
+                        "generation_expression",
+                        (c, scan) -> c.column.isGenerated() ? scan.definitions().defaultOf(c.column, c.table) : null)
                 .yesNo("is_identity", c -> c.column.isIdentity())
                 .text("identity_generation", c -> switch (c.column.generation()) {
                     case IDENTITY_ALWAYS -> "ALWAYS";
@@ -295,7 +323,6 @@ public final class InformationSchema {
     private static ViewBuilder<?> userDefinedTypes() {
         return view("user_defined_types", InformationSchema::compositeTypes)
                 .name("user_defined_type", CompositeTypeDef::name)
-                .constants("user_defined_type_category text=STRUCTURED, is_instantiable text=YES")
                 .key(Key.NAME, "user_defined_type_name");
     }
 
@@ -303,14 +330,14 @@ public final class InformationSchema {
         ViewBuilder<TableColumn> view = view("attributes", scan -> listColumns(compositeTypes(scan), scan))
                 .name("udt", c -> c.table.name())
                 .text("attribute_name", c -> c.column.name())
+                .column("dtd_identifier", c -> Integer.toString(c.table.columnNumber(c.ordinal)))
                 .column("ordinal_position int4", c -> c.table.columnNumber(c.ordinal))
-                .constants("attribute_default text")
                 .yesNo("is_nullable", c -> c.column.isReportedNullable());
         // Unlike a column, an attribute is described by its domain rather than by the base type.
         Function<TableColumn, ColumnDef> declared = c -> c.column.scalarDomain() == null
                 ? c.column
                 : c.column.withDomain(new DomainDef.Use(new DomainDef(0, c.table.name(), c.column, List.of()), false));
-        return addDataType(view, "varchar", declared)
+        return addDataType(view, declared)
                 .name("attribute_udt", c -> underlyingType(declared.apply(c)))
                 .key(Key.NAME, "udt_name");
     }
@@ -330,35 +357,66 @@ public final class InformationSchema {
         return c -> c.sequence == null ? null : Long.toString(option.applyAsLong(c.sequence.options()));
     }
 
-    /** Adds the name of a data type, in a column of type {@code nameType}, and its modifiers. */
-    static <T> ViewBuilder<T> addDataType(ViewBuilder<T> view, String nameType, Function<T, ColumnDef> column) {
-        Function<T, SqlType> type = column.andThen(ColumnDef::type);
-        return view.column("data_type " + nameType, item -> {
+    /** Adds the name of a data type and its modifiers. */
+    static <T> ViewBuilder<T> addDataType(ViewBuilder<T> view, Function<T, ColumnDef> column) {
+        Function<T, SqlType> type = column.andThen(found -> {
+            DomainDef.Use domain = underlyingDomain(found);
+            return domain == null || domain.array() ? found.type() : SqlType.UNKNOWN;
+        });
+        return view.column("data_type", item -> {
                     DomainDef.Use underlying = underlyingDomain(column.apply(item));
                     return (underlying != null && !underlying.array())
                                     || type.apply(item).compositeDef() != null
                             ? "USER-DEFINED"
-                            : type.apply(item).kind().sqlName();
+                            : dataType(type.apply(item));
                 })
                 .column(
                         "character_maximum_length int4",
                         optional(type, t -> t.kind().isCharacter() || t.kind().isBitString() ? precision(t) : null))
+                .column(
+                        "character_octet_length",
+                        optional(
+                                type,
+                                t -> !t.kind().isCharacter()
+                                                || !t.unconstrained().equals(SqlType.of(t.kind()))
+                                        ? null
+                                        : precision(t) == null ? 1L << 30 : 4L * t.precision()))
+                .name(
+                        "collation",
+                        item -> Collation.of(type.apply(item)) == Collation.C
+                                ? new ObjectName(Catalog.PG_CATALOG, "C")
+                                : null)
+                .column(
+                        "interval_type",
+                        optional(
+                                type,
+                                t -> t.kind() == TypeKind.INTERVAL && t.scale() != 0
+                                        ? t.toString()
+                                                .substring("interval ".length())
+                                                .toUpperCase(Locale.ROOT)
+                                        : null))
                 .column("numeric_precision int4", optional(type, InformationSchema::numericPrecision))
                 .column("numeric_precision_radix int4", optional(type, InformationSchema::radix))
                 .column(
                         "numeric_scale int4",
                         optional(
                                 type,
-                                t -> t.kind().isInteger() || (t.kind() == TypeKind.DECIMAL && precision(t) != null)
+                                t -> (t.kind().isInteger() && !t.equals(SqlType.OID))
+                                                || (t.kind() == TypeKind.DECIMAL && precision(t) != null)
                                         ? t.scale()
                                         : null))
                 .column("datetime_precision int4", optional(type, InformationSchema::datetimePrecision));
     }
 
+    static String dataType(SqlType type) {
+        return switch (type.kind()) {
+            case TEXT, BIGINT, SYSTEM, OID_ALIAS -> type.unconstrained().toString();
+            default -> type.kind().sqlName();
+        };
+    }
+
     static <T> ViewBuilder<T> addUnderlyingType(ViewBuilder<T> view, Function<T, ColumnDef> column) {
-        Function<T, ObjectName> name = column.andThen(InformationSchema::underlyingType);
-        return view.text("udt_schema", optional(name, ObjectName::schema))
-                .text("udt_name", optional(name, ObjectName::name));
+        return view.name("udt", column.andThen(InformationSchema::underlyingType));
     }
 
     /** The underlying type is the immediate base of a domain, which may be another domain. */
@@ -387,14 +445,14 @@ public final class InformationSchema {
     }
 
     private static @Nullable Integer precision(SqlType type) {
-        return type.precision() == SqlType.UNSPECIFIED || type.equals(SqlType.NAME) ? null : type.precision();
+        return type.precision() == SqlType.UNSPECIFIED || type.kind() == TypeKind.TEXT ? null : type.precision();
     }
 
     private static @Nullable Integer numericPrecision(SqlType type) {
         return switch (type.kind()) {
             case SMALLINT -> 16;
             case INTEGER -> 32;
-            case BIGINT -> 64;
+            case BIGINT -> type.equals(SqlType.OID) ? null : 64;
             case REAL -> 24;
             case DOUBLE_PRECISION -> 53;
             case DECIMAL -> precision(type);
@@ -403,7 +461,9 @@ public final class InformationSchema {
     }
 
     private static @Nullable Integer radix(SqlType type) {
-        return type.kind().isNumeric() ? Integer.valueOf(type.kind() == TypeKind.DECIMAL ? 10 : 2) : null;
+        return type.kind().isNumeric() && !type.equals(SqlType.OID)
+                ? Integer.valueOf(type.kind() == TypeKind.DECIMAL ? 10 : 2)
+                : null;
     }
 
     private static @Nullable Long datetimePrecision(SqlType type) {

@@ -2,15 +2,20 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
-import java.util.ArrayList;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TimeZone;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.search.Configuration;
 import org.tarndb.planner.function.search.Dictionary;
 import org.tarndb.planner.function.search.TextParser;
@@ -18,41 +23,13 @@ import org.tarndb.planner.function.search.TokenType;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.UserDef;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.IndexMethod;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.RegconfigType;
 
 /** The views of {@code pg_catalog}. This class defines those that describe the database as a whole. */
 final class PgCatalog {
-    /** The views for features that Tarn lacks, which clients query unconditionally. They have no rows. */
-    private static final String EMPTY_VIEWS = """
-            pg_auth_members: oid oid, roleid oid, member oid, grantor oid, admin_option bool, inherit_option bool,
-                set_option bool;
-            pg_default_acl: oid oid, defaclrole oid, defaclnamespace oid, defaclobjtype text, defaclacl text[];
-            pg_foreign_table: ftrelid oid, ftserver oid, ftoptions text[];
-            pg_inherits: inhrelid oid, inhparent oid, inhseqno int4, inhdetachpending bool;
-            pg_partitioned_table: partrelid oid, partstrat text, partnatts int2, partdefid oid, partattrs int2vector;
-            pg_policy: oid oid, polname name, polrelid oid, polcmd text, polpermissive bool, polroles oid[],
-                polqual text, polwithcheck text;
-            pg_publication: oid oid, pubname name, pubowner oid, puballtables bool, pubinsert bool, pubupdate bool,
-                pubdelete bool, pubtruncate bool, pubviaroot bool, pubgencols text;
-            pg_publication_namespace: oid oid, pnpubid oid, pnnspid oid;
-            pg_publication_rel: oid oid, prpubid oid, prrelid oid, prqual text, prattrs int2vector;
-            pg_shdescription: objoid oid, classoid oid, description text;
-            pg_statistic_ext: oid oid, stxrelid oid, stxname name, stxnamespace oid, stxowner oid, stxkeys int2vector,
-                stxstattarget int2, stxkind text[]
-            """;
-
-    /** The views that would list built-in objects. Clients name them in branches that they never reach. */
-    private static final String UNREADABLE_VIEWS = """
-            pg_cast: oid oid, castsource oid, casttarget oid, castfunc oid;
-            pg_opclass: oid oid, opcname name;
-            pg_operator: oid oid, oprname name;
-            pg_opfamily: oid oid, opfname name
-            """;
-
     static final Map<String, VirtualTable> VIEWS = new TreeMap<>();
 
     static {
@@ -60,12 +37,14 @@ final class PgCatalog {
                         List.of(
                                 namespaces(),
                                 database(),
-                                roles(),
-                                users(),
+                                roles("pg_roles"),
+                                roles("pg_authid"),
+                                timeZones(),
+                                accessMethods(),
                                 settings(),
                                 descriptions(),
                                 TriggerViews.pgTrigger()),
-                        fixedViews(),
+                        OperatorViews.all(),
                         textSearchViews(),
                         PgRelationViews.all(),
                         PgConstraintViews.all(),
@@ -75,6 +54,11 @@ final class PgCatalog {
                 .flatMap(List::stream)
                 .map(ViewBuilder::build)
                 .forEach(view -> VIEWS.put(view.name(), view));
+        VIEWS.computeIfPresent("pg_authid", (name, view) -> view.forAdministrators());
+        SystemRelation.all().stream()
+                .filter(relation ->
+                        relation.name().startsWith("pg_") && !relation.name().equals("pg_stat_activity"))
+                .forEach(relation -> VIEWS.computeIfAbsent(relation.name(), ViewBuilder::empty));
     }
 
     private PgCatalog() {}
@@ -92,47 +76,47 @@ final class PgCatalog {
                 .column("nspacl text[]", (schema, scan) -> scan.objects().aclItems(schema));
     }
 
-    /** Includes {@code daticulocale}, the name of {@code datlocale} that psql 15 and 16 use. */
     private static ViewBuilder<?> database() {
         return view("pg_database", scan -> Stream.of(ObjectAddress.DATABASE))
                 .column("oid oid", database -> PgObjects.DATABASE_OID)
                 .column("datname name", ObjectAddress::name)
-                .constants("datdba oid=10, encoding int4=6, datlocprovider text=b, datistemplate bool=f")
-                .constants("datallowconn bool=t, datconnlimit int4=-1, dattablespace oid=1663, datcollate text=C")
-                .constants("datctype text=C, datlocale text=C.UTF-8, daticulocale text, daticurules text")
                 .column("datacl text[]", (database, scan) -> scan.objects().aclItems(database));
     }
 
-    private static ViewBuilder<?> roles() {
-        return view("pg_roles", scan -> scan.objects().catalog().access().users().stream())
+    private static ViewBuilder<?> roles(String name) {
+        return view(name, scan -> scan.objects().catalog().access().users().stream())
                 .column("rolname name", UserDef::name)
                 .column("rolsuper bool", UserDef::administrator)
-                .constants("rolinherit bool=t, rolcreaterole bool=f, rolcreatedb bool=f")
                 .column("rolcanlogin bool", UserDef::canLogIn)
-                .constants("rolreplication bool=f, rolconnlimit int4=-1, rolpassword text=********")
-                .constants("rolvaliduntil timestamptz, rolbypassrls bool=f, rolconfig text[]")
                 .column("oid oid", user -> PgObjects.userOid(user.id()));
     }
 
-    private static ViewBuilder<?> users() {
+    private static ViewBuilder<?> timeZones() {
         return view(
-                        "pg_user",
-                        scan -> scan.objects().catalog().access().users().stream()
-                                .filter(UserDef::canLogIn))
-                .column("usename name", UserDef::name)
-                .column("usesysid oid", user -> PgObjects.userOid(user.id()))
-                .constants("usecreatedb bool=f")
-                .column("usesuper bool", UserDef::administrator)
-                .constants("userepl bool=f, usebypassrls bool=f, passwd text=********")
-                .constants("valuntil timestamptz, useconfig text[]");
+                        "pg_timezone_names",
+                        scan -> ZoneId.getAvailableZoneIds().stream()
+                                .sorted()
+                                .map(name -> scan.context().statementTime().atZone(ZoneId.of(name))))
+                .column("name", time -> time.getZone().getId())
+                .column(
+                        "abbrev",
+                        time -> TimeZone.getTimeZone(time.getZone())
+                                .getDisplayName(isSummer(time), TimeZone.SHORT, Locale.US))
+                .column(
+                        "utc_offset",
+                        time -> new Interval(
+                                0, 0, TimeUnit.SECONDS.toMicros(time.getOffset().getTotalSeconds())))
+                .column("is_dst", PgCatalog::isSummer);
+    }
+
+    private static boolean isSummer(ZonedDateTime time) {
+        return time.getZone().getRules().isDaylightSavings(time.toInstant());
     }
 
     private static ViewBuilder<?> settings() {
         return view("pg_settings", scan -> scan.services().settingNames().stream())
                 .column("name text", name -> name)
-                .column("setting text", (name, scan) -> scan.services().setting(name))
-                .constants("unit text, category text, short_desc text, context text, vartype text=string")
-                .constants("source text, boot_val text, reset_val text, pending_restart bool=f");
+                .column("setting text", (name, scan) -> scan.services().setting(name));
     }
 
     private static ViewBuilder<?> descriptions() {
@@ -144,9 +128,8 @@ final class PgCatalog {
                 .key(Key.OID, "objoid");
     }
 
-    private static List<ViewBuilder<?>> fixedViews() {
-        List<ViewBuilder<?>> views = new ArrayList<>();
-        views.add(named(
+    private static ViewBuilder<?> accessMethods() {
+        return named(
                         "pg_am",
                         "amname",
                         Stream.concat(
@@ -154,23 +137,7 @@ final class PgCatalog {
                                         Stream.of(IndexMethod.values())
                                                 .map(method -> new NamedOid(method.oid(), method.sqlName())))
                                 .toArray(NamedOid[]::new))
-                .column("amtype text", method -> method.equals(PgRelationViews.HEAP) ? 't' : 'i'));
-        views.add(named("pg_collation", "collname", PgTypeViews.DEFAULT_COLLATION, PgTypeViews.C_COLLATION)
-                .constants("collnamespace oid=11, collowner oid=10, collprovider text=d, collisdeterministic bool=t"));
-        views.add(named("pg_tablespace", "spcname", new NamedOid(1663, "pg_default"))
-                .constants("spcowner oid=10, spcacl text[], spcoptions text[]"));
-        for (String definition : (EMPTY_VIEWS + ";" + UNREADABLE_VIEWS).split(";", -1)) {
-            String[] parts = definition.strip().split(":", 2);
-            views.add(view(parts[0], scan -> {
-                        if (UNREADABLE_VIEWS.contains(definition)) {
-                            throw new TarnException(
-                                    ErrorCode.FEATURE_NOT_SUPPORTED, "reading " + parts[0] + " is not supported");
-                        }
-                        return Stream.empty();
-                    })
-                    .constants(parts[1]));
-        }
-        return views;
+                .column("amtype text", method -> method.equals(PgRelationViews.HEAP) ? 't' : 'i');
     }
 
     private static List<ViewBuilder<?>> textSearchViews() {
@@ -179,13 +146,11 @@ final class PgCatalog {
                 TokenType type,
                 @Nullable Dictionary dictionary) {}
         return List.of(
-                named("pg_ts_config", "cfgname", RegconfigType.CONFIGURATIONS.toArray(NamedOid[]::new))
-                        .constants("cfgnamespace oid=11, cfgowner oid=10, cfgparser oid=" + TextParser.NAME.oid()),
-                named("pg_ts_parser", "prsname", TextParser.NAME).constants("prsnamespace oid=11"),
+                named("pg_ts_config", "cfgname", RegconfigType.CONFIGURATIONS.toArray(NamedOid[]::new)),
+                named("pg_ts_parser", "prsname", TextParser.NAME),
                 view("pg_ts_dict", scan -> Dictionary.all().stream())
                         .column("oid oid", Dictionary::oid)
-                        .column("dictname name", Dictionary::name)
-                        .constants("dictnamespace oid=11, dictowner oid=10"),
+                        .column("dictname name", Dictionary::name),
                 view(
                                 "pg_ts_config_map",
                                 scan -> RegconfigType.CONFIGURATIONS.stream()
@@ -197,7 +162,6 @@ final class PgCatalog {
                                         .filter(mapping -> mapping.dictionary != null))
                         .column("mapcfg oid", mapping -> mapping.configuration.oid())
                         .column("maptokentype int4", mapping -> mapping.type.id())
-                        .constants("mapseqno int4=1")
                         .column(
                                 "mapdict oid",
                                 mapping -> Objects.requireNonNull(mapping.dictionary)

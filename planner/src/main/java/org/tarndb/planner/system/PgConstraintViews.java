@@ -5,27 +5,33 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgConstraint;
-import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgObjects.Location;
 import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.catalog.PgTrigger;
 import org.tarndb.planner.catalog.PgType;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.planner.system.ViewBuilder.Key;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
 /** The views of {@code pg_catalog} that describe indexes, constraints and dependencies. */
@@ -56,17 +62,34 @@ final class PgConstraintViews {
                         "indnullsnotdistinct bool",
                         i -> !i.requireIndex().shape().nullsDistinct())
                 .column("indisprimary bool", PgRelation::isPrimaryKey)
-                .constants("indisexclusion bool=f")
                 .column("indimmediate bool", i -> !i.requireIndex().deferral().isDeferrable())
-                .constants("indisclustered bool=f")
                 .column("indisvalid bool", i -> i.requireIndex().isActive())
                 .column("indisready bool", i -> i.requireIndex().isActive())
-                .constants("indislive bool=t, indisreplident bool=f")
                 .column("indkey int2vector", i -> numbers(i.table(), PgRelation.ordinals(i.requireIndex())))
+                .column("indcollation", i -> ofKeyParts(i, (part, type) -> PgTypeViews.collation(type)))
+                .column(
+                        "indclass",
+                        i -> ofKeyParts(
+                                i,
+                                (part, type) -> OperatorViews.classOid(
+                                        i.requireIndex().shape().method(), part.operatorClass(), type)))
                 .column("indoption int2vector", PgConstraintViews::sortOptions)
                 .column("indexprs text", PgConstraintViews::expressions)
-                .column("indpred text", i -> i.requireIndex().shape().predicate())
+                .column(
+                        "indpred text",
+                        i -> PgExpressions.tree(
+                                i.table(),
+                                Stream.ofNullable(i.requireIndex().shape().predicate())
+                                        .toList()))
                 .key(Key.OID, "indexrelid", "indrelid");
+    }
+
+    private static List<Long> ofKeyParts(PgRelation index, BiFunction<IndexColumn, SqlType, Long> property) {
+        List<ColumnDef> columns = index.columns();
+        List<IndexColumn> parts = index.requireIndex().columns();
+        return IntStream.range(0, parts.size())
+                .mapToObj(i -> property.apply(parts.get(i), columns.get(i).type()))
+                .toList();
     }
 
     private static List<Long> sortOptions(PgRelation index) {
@@ -77,7 +100,7 @@ final class PgConstraintViews {
 
     private static @Nullable String expressions(PgRelation index) {
         List<String> texts = index.requireIndex().shape().withPredicate(null).expressions();
-        return texts.isEmpty() ? null : String.join(", ", texts);
+        return PgExpressions.tree(index.table(), texts);
     }
 
     private static ViewBuilder<?> indexes() {
@@ -85,10 +108,7 @@ final class PgConstraintViews {
                 .column("schemaname name", i -> i.name().schema())
                 .column("tablename name", i -> i.table().name().name())
                 .column("indexname name", i -> i.name().name())
-                .constants("tablespace name")
-                .column(
-                        "indexdef text",
-                        (i, scan) -> i.indexDefinition(new PgNames(scan.objects(), SearchPath.DEFAULT), false))
+                .column("indexdef text", (i, scan) -> i.indexDefinition(scan.names(), scan.definitions(), false))
                 .key(Key.NAME, "indexname", "tablename");
     }
 
@@ -102,7 +122,6 @@ final class PgConstraintViews {
                 .column("contype text", PgConstraint::type)
                 .column("condeferrable bool", c -> c.deferral().isDeferrable())
                 .column("condeferred bool", c -> c.deferral().isInitiallyDeferred())
-                .column("conenforced bool", constraint -> true)
                 .column("convalidated bool", PgConstraint::isValidated)
                 .column(
                         "conrelid oid",
@@ -111,17 +130,14 @@ final class PgConstraintViews {
                         "contypid oid",
                         c -> c.onDomain() ? TypeOids.ofObject(c.table().id()) : 0)
                 .column("conindid oid", c -> c.index() == null ? 0 : c.index().oid())
-                .constants("conparentid oid=0")
                 .column("confrelid oid", ofForeignKey(key -> TypeOids.ofObject(key.referencedTableId()), 0))
                 .column("confupdtype text", ofForeignKey(key -> letter(key.onUpdate()), ' '))
                 .column("confdeltype text", ofForeignKey(key -> letter(key.onDelete()), ' '))
                 .column("confmatchtype text", ofForeignKey(key -> 's', ' '))
-                .constants("conislocal bool=t, coninhcount int2=0")
                 .column("connoinherit bool", c -> c.check() == null)
-                .constants("conperiod bool=f")
                 .column(
                         "conkey int2[]",
-                        c -> c.onDomain() || c.trigger() != null ? null : numbers(c.table(), c.columns()))
+                        c -> c.onDomain() || c.columns().isEmpty() ? null : numbers(c.table(), c.columns()))
                 .column(
                         "confkey int2[]",
                         c -> c.foreignKey() == null
@@ -131,7 +147,8 @@ final class PgConstraintViews {
                         "conbin text",
                         c -> c.check() == null || c.type() == 'n'
                                 ? null
-                                : c.check().sql())
+                                : PgExpressions.tree(
+                                        c.table(), List.of(c.check().sql())))
                 .key(Key.OID, "oid")
                 .key(Key.NAME, "conname")
                 .key(Key.OPTIONAL_OID, "conrelid")
@@ -158,9 +175,7 @@ final class PgConstraintViews {
     private static ViewBuilder<?> rules() {
         return view("pg_rewrite", scan -> scan.selected(SchemaObject.class).filter(object -> object.query() != null))
                 .column("oid oid", view -> ruleOf(view).oid())
-                .column("rulename name", view -> "_RETURN")
                 .column("ev_class oid", view -> TypeOids.ofObject(view.id()))
-                .constants("ev_type text=1, ev_enabled text=O, is_instead bool=t")
                 .key(Key.OID, "oid", "ev_class");
     }
 
@@ -196,6 +211,8 @@ final class PgConstraintViews {
                     new Location(PgObjects.PG_TYPE_OID, type.arrayOid(), 0), element, Dependency.Type.INTERNAL));
         }
         if (object instanceof ExtensionDef extension) {
+            OperatorViews.membersOf(extension)
+                    .forEach(member -> edges.add(new Edge(member, own, Dependency.Type.EXTENSION)));
             Stream.concat(
                             PgObjects.typesOf(extension).stream()
                                     .map(member -> new Location(PgObjects.PG_TYPE_OID, member.oid(), 0)),
@@ -209,6 +226,34 @@ final class PgConstraintViews {
         }
         if (object.query() != null) {
             edges.add(new Edge(ruleOf(object), own, Dependency.Type.INTERNAL));
+        }
+        for (PgConstraint constraint : objects.constraintsOf(object)) {
+            Location location = new Location(PgObjects.PG_CONSTRAINT_OID, constraint.oid(), 0);
+            if (constraint.type() == 'n' && !constraint.onDomain()) {
+                edges.add(new Edge(
+                        location,
+                        new Location(
+                                PgObjects.PG_CLASS_OID,
+                                own.oid(),
+                                numbers(constraint.table(), constraint.columns())
+                                        .get(0)),
+                        Dependency.Type.AUTOMATIC));
+            }
+            PgTrigger.enforcing(constraint)
+                    .forEach(trigger -> edges.add(new Edge(
+                            new Location(PgObjects.PG_TRIGGER_OID, trigger.oid(), 0),
+                            location,
+                            Dependency.Type.INTERNAL)));
+        }
+        if (object instanceof RoutineDef routine && routine.language().equals("plpgsql")) {
+            edges.add(new Edge(
+                    own,
+                    new Location(
+                            Objects.requireNonNull(SystemRelation.find("pg_language"))
+                                    .oid(),
+                            Objects.requireNonNull(RoutineViews.LANGUAGES.get("plpgsql")),
+                            0),
+                    Dependency.Type.NORMAL));
         }
         List<Dependency> dependencies = objects.catalog().dependenciesOf(object);
         for (Dependency dependency : dependencies) {
@@ -242,10 +287,17 @@ final class PgConstraintViews {
                     && to != null
                     && !from.equals(to)
                     && !impliedByColumn
+                    && !isNotNull(from, objects)
                     && !target.equals(target.inRowValue())) {
                 edges.add(new Edge(from, to, dependency.type()));
             }
         }
         return edges;
+    }
+
+    private static boolean isNotNull(Location location, PgObjects objects) {
+        PgConstraint constraint =
+                location.classOid() == PgObjects.PG_CONSTRAINT_OID ? objects.constraint(location.oid()) : null;
+        return constraint != null && constraint.type() == 'n' && !constraint.onDomain();
     }
 }

@@ -24,6 +24,7 @@ import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
@@ -31,7 +32,19 @@ import org.tarndb.storage.type.TypeOids;
 final class PgRelationViews {
     static final NamedOid HEAP = new NamedOid(2, "heap");
 
-    private record Attribute(long relationOid, int number, ColumnDef column, boolean dropped) {
+    private static final List<ColumnDef> SYSTEM_COLUMNS = List.of(
+            new ColumnDef("ctid", SystemType.TID, false, null),
+            new ColumnDef("xmin", SystemType.XID, false, null),
+            new ColumnDef("cmin", SystemType.CID, false, null),
+            new ColumnDef("xmax", SystemType.XID, false, null),
+            new ColumnDef("cmax", SystemType.CID, false, null),
+            new ColumnDef("tableoid", SqlType.OID, false, null));
+
+    private record Attribute(PgRelation relation, int number, ColumnDef column, boolean dropped) {
+        long relationOid() {
+            return relation.oid();
+        }
+
         SqlType type() {
             return column.type();
         }
@@ -60,18 +73,16 @@ final class PgRelationViews {
                                         && r.object().hasRowType()
                                 ? TypeOids.ofRowType(r.object().id())
                                 : 0)
-                .constants("reloftype oid=0")
                 .column("relowner oid", (r, scan) -> scan.ownerOid(r.object()))
                 .column("relam oid", r -> switch (r.kind()) {
                     case 'r', 'm' -> HEAP.oid();
                     case 'i' -> (long) r.requireIndex().shape().method().oid();
                     default -> 0L;
                 })
-                .constants("relfilenode oid=0, reltablespace oid=0, relpages int4=0")
+                .column("relfilenode", r -> r.kind() == 'v' || r.kind() == 'c' ? 0 : r.oid())
+                .column("relhasrules", r -> r.kind() == 'v' || r.kind() == 'm')
                 .column("reltuples float4", PgRelationViews::rowCount)
-                .constants("relallvisible int4=0, reltoastrelid oid=0")
                 .column("relhasindex bool", PgRelationViews::hasIndex)
-                .constants("relisshared bool=f")
                 .column("relpersistence text", r -> r.name().isTemporary() ? 't' : 'p')
                 .column("relkind text", PgRelation::kind)
                 .column(
@@ -79,24 +90,20 @@ final class PgRelationViews {
                         r -> r.columns().size() + r.droppedColumnNumbers().size())
                 .column(
                         "relchecks int2",
-                        r -> r.kind() == 'r'
+                        r -> r.isStored()
                                 ? r.table().checks().stream()
                                         .filter(check -> !check.notNull())
                                         .count()
                                 : 0)
-                .constants("relhasrules bool=f")
                 .column("relhastriggers bool", PgRelationViews::hasTriggers)
-                .constants("relhassubclass bool=f, relrowsecurity bool=f, relforcerowsecurity bool=f")
                 .column("relispopulated bool", r -> !r.isStored() || r.table().isPopulated())
                 .column("relreplident text", r -> r.isStored() ? 'd' : 'n')
-                .constants("relispartition bool=f")
                 .column(
                         "relacl text[]",
                         (r, scan) -> r.object() == null || r.index() != null
                                 ? null
                                 : scan.objects().aclItems(ObjectAddress.of(r.object())))
                 .column("reloptions text[]", PgRelationViews::options)
-                .constants("relpartbound text")
                 .key(Key.OID, "oid")
                 .key(Key.NAME, "relname");
     }
@@ -121,13 +128,12 @@ final class PgRelationViews {
                         || !scan.catalog().referencesTo(object.id()).isEmpty());
     }
 
+    /** Omits the options of tables, which only Tarn knows, so that PostgreSQL can restore a dump. */
     private static @Nullable List<String> options(PgRelation relation) {
         if (relation.index() != null && !relation.index().shape().parameters().isEmpty()) {
             return relation.index().shape().parameters();
         }
-        Map<String, String> options = relation.object() instanceof ViewDef view
-                ? view.options()
-                : relation.isStored() ? relation.table().options() : Map.of();
+        Map<String, String> options = relation.object() instanceof ViewDef view ? view.options() : Map.of();
         return options.isEmpty()
                 ? null
                 : options.entrySet().stream()
@@ -139,7 +145,10 @@ final class PgRelationViews {
         return scan.selected().relations().mapMulti((relation, attributes) -> {
             List<ColumnDef> columns = relation.columns();
             for (int i = 0; i < columns.size(); i++) {
-                attributes.accept(new Attribute(relation.oid(), relation.columnNumber(i), columns.get(i), false));
+                attributes.accept(new Attribute(relation, relation.columnNumber(i), columns.get(i), false));
+            }
+            for (int i = 0; "rmS".indexOf(relation.kind()) >= 0 && i < SYSTEM_COLUMNS.size(); i++) {
+                attributes.accept(new Attribute(relation, -1 - i, SYSTEM_COLUMNS.get(i), false));
             }
             relation.droppedColumnNumbers().forEach(number -> attributes.accept(droppedAttribute(relation, number)));
         });
@@ -147,7 +156,7 @@ final class PgRelationViews {
 
     private static Attribute droppedAttribute(PgRelation relation, int number) {
         String name = "........pg.dropped." + number + "........";
-        return new Attribute(relation.oid(), number, new ColumnDef(name, SqlType.INTEGER, true, null), true);
+        return new Attribute(relation, number, new ColumnDef(name, SqlType.INTEGER, true, null), true);
     }
 
     private static ViewBuilder<?> attributes() {
@@ -158,9 +167,16 @@ final class PgRelationViews {
                 .column("attlen int2", a -> TypeOids.length(a.type()))
                 .column("attnum int2", Attribute::number)
                 .column("atttypmod int4", a -> a.column.domain() == null ? TypeOids.modifier(a.type()) : -1)
-                .column("attndims int2", a -> a.type().kind() == TypeKind.ARRAY ? 1 : 0)
+                .column(
+                        "attndims int2",
+                        a -> a.type().kind() == TypeKind.ARRAY
+                                        && a.column.scalarDomain() == null
+                                        && "rc".indexOf(a.relation.kind()) >= 0
+                                ? 1
+                                : 0)
+                .column("attbyval", a -> PgTypeViews.isByValue(a.type()))
+                .column("attalign", a -> PgTypeViews.alignment(a.type()))
                 .column("attstorage text", a -> PgTypeViews.storage(a.type()))
-                .constants("attcompression text=")
                 .column("attnotnull bool", a -> !a.column.nullable())
                 .column("atthasdef bool", Attribute::hasDefault)
                 .column("attidentity text", a -> switch (a.column.generation()) {
@@ -174,18 +190,16 @@ final class PgRelationViews {
                     default -> "";
                 })
                 .column("attisdropped bool", Attribute::dropped)
-                .constants("attislocal bool=t, attinhcount int2=0")
                 .column("attcollation oid", a -> PgTypeViews.collation(a.type()))
-                .constants("attstattarget int2, attacl text[], attoptions text[], attfdwoptions text[]")
                 .key(Key.OID, "attrelid");
     }
 
     private static ViewBuilder<?> defaults() {
         return view("pg_attrdef", scan -> allAttributes(scan).filter(Attribute::hasDefault))
-                .column("oid oid", a -> PgObjects.hashedOid(a.relationOid, a.column.name()))
+                .column("oid oid", a -> PgObjects.hashedOid(a.relationOid(), a.column.name()))
                 .column("adrelid oid", Attribute::relationOid)
                 .column("adnum int2", Attribute::number)
-                .column("adbin text", a -> PgExpressions.defaultOf(a.column))
+                .column("adbin text", a -> PgExpressions.defaults(a.relation.object(), List.of(a.column)))
                 .key(Key.OID, "adrelid");
     }
 
@@ -200,23 +214,19 @@ final class PgRelationViews {
 
     private static ViewBuilder<?> tables() {
         return listOf("table", 'r')
-                .constants("tablespace name")
                 .column("hasindexes bool", PgRelationViews::hasIndex)
-                .constants("hasrules bool=f")
-                .column("hastriggers bool", PgRelationViews::hasTriggers)
-                .constants("rowsecurity bool=f");
+                .column("hastriggers bool", PgRelationViews::hasTriggers);
     }
 
     private static ViewBuilder<?> views() {
-        return listOf("view", 'v').column("definition text", PgRelation::query);
+        return listOf("view", 'v').column("definition text", (view, scan) -> view.query(scan.definitions(), false));
     }
 
     private static ViewBuilder<?> materializedViews() {
         return listOf("matview", 'm')
-                .constants("tablespace name")
                 .column("hasindexes bool", PgRelationViews::hasIndex)
                 .column("ispopulated bool", r -> r.table().isPopulated())
-                .column("definition text", PgRelation::query);
+                .column("definition text", (view, scan) -> view.query(scan.definitions(), false));
     }
 
     private static SequenceOptions optionsOf(PgRelation sequence) {

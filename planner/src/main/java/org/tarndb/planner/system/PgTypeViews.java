@@ -3,6 +3,7 @@ package org.tarndb.planner.system;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,11 +14,13 @@ import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
@@ -25,6 +28,9 @@ import org.tarndb.storage.type.TypeOids;
 final class PgTypeViews {
     static final NamedOid DEFAULT_COLLATION = new NamedOid(100, "default");
     static final NamedOid C_COLLATION = new NamedOid(950, "C");
+
+    private static final Set<String> PREFERRED =
+            Set.of("bool", "text", "oid", "float8", "inet", "timestamptz", "interval", "varbit");
 
     private record Label(long typeOid, int position, String text) {}
 
@@ -41,7 +47,9 @@ final class PgTypeViews {
                 .column("typnamespace oid", (t, scan) -> scan.schemaOid(t.name()))
                 .column("typowner oid", (t, scan) -> scan.ownerOid(t.definition()))
                 .column("typlen int2", PgType::length)
-                .column("typbyval bool", t -> t.length() > 0 && t.length() <= Long.BYTES)
+                .column(
+                        "typbyval bool",
+                        t -> t.length() > 0 && (t.type().kind() == TypeKind.UNKNOWN || isByValue(t.type())))
                 .column(
                         "typtype text",
                         t -> t.domain() != null
@@ -58,17 +66,33 @@ final class PgTypeViews {
                         "typcategory text",
                         t -> t.type().compositeDef() != null
                                 ? 'C'
-                                : ExtensionType.isString(t.type())
-                                        ? 'S'
-                                        : t.type().kind().category())
-                .constants("typisdefined bool=t")
+                                : t.type().equals(SqlType.BYTE_CHAR) || t.type().equals(SystemType.NODE_TREE)
+                                        ? 'Z'
+                                        : ExtensionType.isString(t.type())
+                                                ? 'S'
+                                                : t.type().kind().category())
                 .column("typdelim text", t -> ',')
                 .column("typrelid oid", t -> t.isComposite() ? TypeOids.ofObject(TypeOids.objectIdOf(t.oid())) : 0)
                 .column(
                         "typelem oid",
-                        t -> t.element() == null ? 0 : t.element().oid())
+                        t -> t.element() != null
+                                ? t.element().oid()
+                                : t.type().isVector()
+                                        ? TypeOids.of(t.type().element())
+                                        : t.oid() == TypeOids.of(SqlType.NAME) ? TypeOids.of(SqlType.BYTE_CHAR) : 0)
                 .column("typarray oid", PgType::arrayOid)
-                .column("typinput regproc", t -> t.element() == null ? new NamedOid(0, "-") : PgFunctions.ARRAY_IN)
+                .column(
+                        "typispreferred",
+                        t -> t.definition() == null
+                                && PREFERRED.contains(t.name().name()))
+                .column(
+                        "typsubscript",
+                        t -> t.element() == null ? NamedOid.NONE : new NamedOid(6179, "array_subscript_handler"))
+                .column("typinput", t -> support(t, "in"))
+                .column("typoutput", t -> support(t, "out"))
+                .column("typreceive", t -> support(t, "recv"))
+                .column("typsend", t -> support(t, "send"))
+                .column("typalign", t -> alignment(t.type()))
                 .column("typstorage text", t -> storage(t.type()))
                 .column("typnotnull bool", ofDomain(domain -> domain.notNull() != null, false))
                 .column("typbasetype oid", ofDomain(domain -> domain.value().typeOid(), 0))
@@ -83,8 +107,14 @@ final class PgTypeViews {
                         "typndims int4",
                         ofDomain(domain -> domain.value().type().kind() == TypeKind.ARRAY ? 1 : 0, 0))
                 .column("typcollation oid", t -> collation(t.type()))
-                .column("typdefault text", ofDomain(domain -> PgExpressions.defaultOf(domain.value()), null))
-                .constants("typacl text[]")
+                .column(
+                        "typdefaultbin",
+                        ofDomain(domain -> PgExpressions.defaults(null, List.of(domain.value())), null))
+                .column(
+                        "typdefault",
+                        (t, scan) -> t.domain() == null
+                                ? null
+                                : scan.definitions().defaultOf(t.domain().value(), null))
                 .key(Key.OID, "oid")
                 .key(Key.NAME, "typname");
     }
@@ -94,9 +124,51 @@ final class PgTypeViews {
         return type -> type.domain() == null ? otherwise : property.of(type.domain());
     }
 
+    private static NamedOid support(PgType type, String action) {
+        String kind = type.domain() != null && action.matches("in|recv")
+                ? "domain"
+                : type.type() instanceof RangeType range
+                        ? (range.isMultirange() ? "multirange" : "range")
+                        : switch (type.type().kind()) {
+                            case ARRAY -> type.type().isVector() ? type.type().shortName() : "array";
+                            case ROW -> "record";
+                            case ENUM -> "enum";
+                            case REFCURSOR -> "text";
+                            default -> type.type().shortName();
+                        };
+        return kind.equals("aclitem") && action.matches("recv|send")
+                ? NamedOid.NONE
+                : PgFunctions.support(kind, action);
+    }
+
+    static boolean isByValue(SqlType type) {
+        return Set.of(1, 2, 4, 8).contains(TypeOids.length(type)) && type.kind() != TypeKind.MACADDR8;
+    }
+
+    static char alignment(SqlType type) {
+        if (type.kind() == TypeKind.ARRAY || type instanceof RangeType) {
+            return alignment(type instanceof RangeType range ? range.subtype() : type.element()) == 'd' ? 'd' : 'i';
+        }
+        return switch (type.kind() == TypeKind.ROW ? "record" : type.shortName()) {
+            case "bool", "char", "name", "uuid", "unknown" -> 'c';
+            case "int2", "tid" -> 's';
+            case "int8",
+                    "float8",
+                    "time",
+                    "timetz",
+                    "timestamp",
+                    "timestamptz",
+                    "interval",
+                    "record",
+                    "aclitem",
+                    "pg_lsn" -> 'd';
+            default -> 'i';
+        };
+    }
+
     /** Returns PostgreSQL's default storage mode for a type. */
     static char storage(SqlType type) {
-        if (TypeOids.length(type) > 0) {
+        if (TypeOids.length(type) != -1 || type.isVector() || type.kind() == TypeKind.TSQUERY) {
             return 'p';
         }
         return type.kind() == TypeKind.DECIMAL || type.kind().isNetwork() ? 'm' : 'x';
@@ -106,7 +178,9 @@ final class PgTypeViews {
         if (Collation.of(type) == Collation.C) {
             return C_COLLATION.oid();
         }
-        return type.baseType().kind().isCharacter() || ExtensionType.isString(type.baseType())
+        return (type.baseType().kind().isCharacter() && !type.baseType().equals(SqlType.BYTE_CHAR))
+                        || type.equals(SystemType.NODE_TREE)
+                        || ExtensionType.isString(type.baseType())
                 ? DEFAULT_COLLATION.oid()
                 : 0;
     }
@@ -116,7 +190,7 @@ final class PgTypeViews {
                 .column("rngtypid oid", type -> TypeOids.of(type))
                 .column("rngsubtype oid", type -> TypeOids.of(type.subtype()))
                 .column("rngmultitypid oid", type -> TypeOids.of(type.multirangeType()))
-                .constants("rngcollation oid=0");
+                .column("rngsubopc", type -> OperatorViews.classOid(IndexMethod.BTREE, null, type.subtype()));
     }
 
     private static ViewBuilder<?> enums() {

@@ -7,16 +7,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.statement.AggregateBody;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgExpressions;
+import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.FunctionDefinition;
@@ -35,14 +40,16 @@ import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Mode;
 import org.tarndb.storage.catalog.RoutineDef.Parameter;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.Volatility;
+import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.TypeOids;
 
 /** The system views that describe functions and procedures. */
 final class RoutineViews {
 
-    private static final Map<String, Long> LANGUAGES =
+    static final Map<String, Long> LANGUAGES =
             new TreeMap<>(Map.of("internal", 12L, RoutineDef.SQL, 14L, "plpgsql", 12000L));
 
     /** A row of {@code pg_proc}: a built-in or a stored function. */
@@ -64,13 +71,12 @@ final class RoutineViews {
     static List<ViewBuilder<?>> inPgCatalog() {
         return List.of(
                 procs(),
+                aggregates(),
                 view("pg_language", scan -> LANGUAGES.keySet().stream())
                         .column("oid oid", (String name) -> LANGUAGES.get(name))
                         .column("lanname name", name -> name)
-                        .constants("lanowner oid=10")
                         .column("lanispl bool", name -> name.equals("plpgsql"))
-                        .column("lanpltrusted bool", name -> !name.equals("internal"))
-                        .constants("lanacl text[]"));
+                        .column("lanpltrusted bool", name -> !name.equals("internal")));
     }
 
     static List<ViewBuilder<?>> inInformationSchema() {
@@ -106,10 +112,15 @@ final class RoutineViews {
                                         .get(Objects.requireNonNull(p.builtIn).schema())
                                 : scan.schemaOid(p.stored.name()))
                 .column("proowner oid", (p, scan) -> scan.ownerOid(p.stored))
-                .column("prolang oid", stored(routine -> LANGUAGES.get(routine.language()), LANGUAGES.get("internal")))
+                .column("prolang oid", stored(routine -> LANGUAGES.get(language(routine)), LANGUAGES.get("internal")))
                 .column(
                         "procost float4",
-                        stored(routine -> Double.valueOf(routine.attributes().cost()), 1.0))
+                        stored(
+                                routine -> routine.isAggregate()
+                                        ? 1.0
+                                        : Double.parseDouble(
+                                                routine.attributes().cost()),
+                                1.0))
                 .column(
                         "prorows float4",
                         stored(routine -> Double.valueOf(routine.attributes().rows()), null))
@@ -129,7 +140,7 @@ final class RoutineViews {
                 .column("proretset bool", either(RoutineDef::returnsSet, FunctionInfo::returnsRows))
                 .column(
                         "provolatile text",
-                        stored(r -> Character.toLowerCase(r.volatility().name().charAt(0)), null))
+                        stored(r -> Character.toLowerCase(volatility(r).name().charAt(0)), null))
                 .column(
                         "proparallel text",
                         stored(routine -> routine.attributes().parallel().charAt(0), null))
@@ -145,8 +156,10 @@ final class RoutineViews {
                 .column(
                         "proargtypes text",
                         either(
-                                routine -> vector(routine.inputOids().stream()),
-                                f -> vector(f.parameters().stream().map(RoutineViews::typeOid))))
+                                RoutineDef::inputOids,
+                                f -> f.parameters().stream()
+                                        .map(RoutineViews::typeOid)
+                                        .toList()))
                 .column("proallargtypes oid[]", ofParameters(p -> p.mode() != Mode.IN, Parameter::typeOid))
                 .column(
                         "proargmodes text[]",
@@ -156,11 +169,8 @@ final class RoutineViews {
                                         ? "b"
                                         : p.mode().name().substring(0, 1).toLowerCase(Locale.ROOT)))
                 .column("proargnames text[]", ofParameters(p -> !p.name().isEmpty(), Parameter::name))
-                .column(
-                        "proargdefaults text",
-                        stored(r -> defaults(r).isEmpty() ? null : String.join(", ", defaults(r)), null))
+                .column("proargdefaults text", stored(r -> PgExpressions.defaults(null, defaults(r)), null))
                 .column("prosrc text", stored(RoutineViews::source, null))
-                .constants("probin text")
                 .column("prosqlbody text", stored(PgRoutines::sqlBody, null))
                 .column("proconfig text[]", stored(RoutineViews::settings, null))
                 .column(
@@ -168,6 +178,45 @@ final class RoutineViews {
                         (p, scan) -> p.stored == null ? null : scan.objects().aclItems(ObjectAddress.of(p.stored)))
                 .key(Key.OID, "oid")
                 .key(Key.NAME, "proname");
+    }
+
+    private static ViewBuilder<?> aggregates() {
+        record Aggregate(RoutineDef routine, AggregateBody body) {}
+        return view(
+                        "pg_aggregate",
+                        scan -> scan.selected(RoutineDef.class)
+                                .filter(RoutineDef::isAggregate)
+                                .map(routine -> new Aggregate(
+                                        routine,
+                                        AggregateBody.of(new SqlParser()
+                                                .parse(routine.body().text())))))
+                .column(
+                        "aggfnoid",
+                        (a, scan) -> new NamedOid(oid(a.routine), scan.names().print(a.routine)))
+                .column("aggtransfn", (a, scan) -> function(a.routine, a.body.step(), scan))
+                .column("aggfinalfn", (a, scan) -> function(a.routine, a.body.finish(), scan))
+                .column(
+                        "aggtranstype",
+                        (a, scan) -> Optional.ofNullable(new PgNames(scan.objects(), SearchPath.DEFAULT)
+                                        .findType(SqlPrinter.print(
+                                                a.body.initial().type())))
+                                .map(PgType::oid)
+                                .orElse(0L))
+                .column("agginitval", a -> a.body.initialText());
+    }
+
+    private static NamedOid function(RoutineDef aggregate, @Nullable FunctionCall call, ViewBuilder.Scan scan) {
+        if (call == null) {
+            return NamedOid.NONE;
+        }
+        String name = call.name().last().text();
+        return aggregate.body().uses().stream()
+                .flatMap(used -> Stream.ofNullable(scan.objects().routine(TypeOids.ofObject(used.id()))))
+                .filter(routine -> routine.name().name().equals(name)
+                        && routine.inputs().size() == call.arguments().size())
+                .map(routine -> new NamedOid(oid(routine), scan.names().print(routine)))
+                .findFirst()
+                .orElseGet(() -> new NamedOid(PgFunctions.find(name).orElse(0L), name));
     }
 
     /** Returns an array with an element for each parameter, which is NULL unless some parameter needs it. */
@@ -183,17 +232,24 @@ final class RoutineViews {
         return TypeOids.ofObject(routine.id());
     }
 
-    private static String vector(Stream<Long> oids) {
-        return oids.map(Object::toString).collect(Collectors.joining(" "));
+    private static String language(RoutineDef routine) {
+        return routine.isAggregate() ? "internal" : routine.language();
+    }
+
+    private static Volatility volatility(RoutineDef routine) {
+        return routine.isAggregate() ? Volatility.IMMUTABLE : routine.volatility();
     }
 
     private static String source(RoutineDef routine) {
-        return routine.form() == RoutineDef.Form.STRING ? routine.body().text() : "";
+        return routine.isAggregate()
+                ? "aggregate_dummy"
+                : routine.form() == RoutineDef.Form.STRING ? routine.body().text() : "";
     }
 
-    private static List<String> defaults(RoutineDef routine) {
+    private static List<ColumnDef> defaults(RoutineDef routine) {
         return routine.parameters().stream()
-                .flatMap(parameter -> Stream.ofNullable(PgExpressions.defaultOf(parameter.value())))
+                .map(Parameter::value)
+                .filter(value -> value.defaultSql() != null)
                 .toList();
     }
 
@@ -225,15 +281,21 @@ final class RoutineViews {
                 : 'f';
     }
 
-    private static long resultOid(FunctionInfo function) {
+    static long resultOid(FunctionInfo function) {
         return function.results().size() == 1 ? typeOid(function.results().get(0)) : PseudoType.RECORD.oid();
     }
 
-    private static long typeOid(FunctionInfo.Value value) {
-        return value.type() == null ? PseudoType.ANYELEMENT.oid() : TypeOids.of(value.type());
+    static long typeOid(FunctionInfo.Value value) {
+        return value.type() == null
+                ? Stream.of(PseudoType.values())
+                        .filter(type -> type.sqlName().equals(value.typeName()))
+                        .findFirst()
+                        .orElse(PseudoType.ANYELEMENT)
+                        .oid()
+                : TypeOids.of(value.type());
     }
 
-    private static ObjectName specificName(RoutineDef routine) {
+    static ObjectName specificName(RoutineDef routine) {
         return new ObjectName(routine.name().schema(), routine.name().name() + "_" + oid(routine));
     }
 
@@ -245,13 +307,11 @@ final class RoutineViews {
                         "routine_type",
                         routine -> routine.isAggregate() ? null : routine.kind().name());
         return addType(view, "type_udt", routine -> routine.procedure() ? null : routine.result())
-                .text("routine_body", routine -> routine.language().equals(RoutineDef.SQL) ? "SQL" : "EXTERNAL")
+                .column("dtd_identifier", routine -> routine.procedure() ? null : "0")
+                .text("routine_body", routine -> language(routine).equals(RoutineDef.SQL) ? "SQL" : "EXTERNAL")
                 .column("routine_definition varchar", (routine, scan) -> owns(routine, scan) ? source(routine) : null)
-                .constants("external_name varchar")
-                .text("external_language", routine -> routine.language().toUpperCase(Locale.ROOT))
-                .constants("parameter_style varchar=GENERAL")
-                .yesNo("is_deterministic", routine -> routine.volatility() == Volatility.IMMUTABLE)
-                .constants("sql_data_access varchar=MODIFIES")
+                .text("external_language", routine -> language(routine).toUpperCase(Locale.ROOT))
+                .yesNo("is_deterministic", routine -> volatility(routine) == Volatility.IMMUTABLE)
                 .text(
                         "is_null_call",
                         routine -> routine.procedure()
@@ -268,7 +328,6 @@ final class RoutineViews {
     private static <T> ViewBuilder<T> addType(
             ViewBuilder<T> view, String prefix, Function<T, @Nullable Parameter> parameter) {
         return view.text("data_type", ViewBuilder.optional(parameter, RoutineViews::dataType))
-                .constants("character_maximum_length int4, numeric_precision int4, numeric_scale int4")
                 .text(prefix + "_catalog", ViewBuilder.optional(parameter, found -> Catalog.SQL_NAME))
                 .column(
                         prefix + "_schema name",
@@ -283,7 +342,7 @@ final class RoutineViews {
         }
         return value.scalarDomain() != null || value.type().compositeDef() != null
                 ? "USER-DEFINED"
-                : value.type().kind().sqlName();
+                : InformationSchema.dataType(value.type());
     }
 
     private static @Nullable String typeName(
@@ -301,11 +360,11 @@ final class RoutineViews {
                                         .mapToObj(position -> new Argument(routine, position))))
                 .name("specific", argument -> specificName(argument.routine))
                 .column("ordinal_position int4", argument -> argument.position + 1)
+                .column("dtd_identifier", argument -> Integer.toString(argument.position + 1))
                 .text("parameter_mode", argument -> {
                     Mode mode = argument.parameter().mode();
                     return (mode.isInput() ? "IN" : "") + (mode.isOutput() ? "OUT" : "");
                 })
-                .constants("is_result varchar=NO, as_locator varchar=NO")
                 .text(
                         "parameter_name",
                         a -> a.parameter().name().isEmpty()
@@ -315,7 +374,7 @@ final class RoutineViews {
                 .column(
                         "parameter_default varchar",
                         (a, scan) -> owns(a.routine, scan)
-                                ? PgExpressions.defaultOf(a.parameter().value())
+                                ? scan.definitions().defaultOf(a.parameter().value(), null)
                                 : null);
     }
 
@@ -327,7 +386,6 @@ final class RoutineViews {
                 .column("grantee name", (grant, scan) -> userName(grant.entry.grantee(), scan))
                 .name("specific", grant -> specificName(grant.routine))
                 .name("routine", grant -> grant.routine.name())
-                .constants("privilege_type varchar=EXECUTE")
                 .column(
                         "is_grantable varchar",
                         (grant, scan) -> grant.entry.grantable()

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgTrigger;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.planner.system.ViewBuilder.Scan;
@@ -14,6 +14,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.type.TypeOids;
@@ -37,7 +38,6 @@ final class TriggerViews {
         return view("pg_trigger", scan -> scan.selected().objects().flatMap(scan.objects()::triggersOf))
                 .column("oid oid", PgTrigger::oid)
                 .column("tgrelid oid", t -> TypeOids.ofObject(t.relation().id()))
-                .constants("tgparentid oid=0")
                 .column("tgname name", t -> t.trigger().name())
                 .column("tgfoid oid", PgTrigger::functionOid)
                 .column("tgtype int2", PgTrigger::type)
@@ -64,7 +64,13 @@ final class TriggerViews {
                                 .map(text -> text + '\0')
                                 .collect(Collectors.joining())
                                 .getBytes(StandardCharsets.UTF_8))
-                .column("tgqual text", t -> t.condition(true))
+                .column(
+                        "tgqual text",
+                        t -> PgExpressions.tree(
+                                t.relation(),
+                                Stream.ofNullable(t.trigger().condition())
+                                        .map(StoredSql::text)
+                                        .toList()))
                 .column("tgoldtable name", t -> t.trigger().oldTable())
                 .column("tgnewtable name", t -> t.trigger().newTable())
                 .key(Key.OID, "oid")
@@ -98,19 +104,15 @@ final class TriggerViews {
                 .column(
                         "action_condition varchar",
                         (use, scan) -> scan.services().authorizer().owns(ObjectAddress.of(use.owner.relation()))
-                                ? use.owner.condition(false)
+                                ? use.owner.condition(scan.definitions(), false)
                                 : null)
                 .column(
                         "action_statement varchar",
-                        (use, scan) -> use.owner.action(
-                                scan.catalog(),
-                                new PgNames(
-                                        scan.objects(), scan.context().session().searchPath())::print))
+                        (use, scan) -> use.owner.action(scan.catalog(), scan.names()::print))
                 .text("action_orientation", use -> use.trigger().level())
                 .text("action_timing", use -> use.trigger().timing().sql())
                 .column("action_reference_old_table name", use -> use.trigger().oldTable())
                 .column("action_reference_new_table name", use -> use.trigger().newTable())
-                .constants("action_reference_old_row name, action_reference_new_row name, created timestamptz")
                 .key(Key.NAME, "event_object_table", "trigger_name");
     }
 

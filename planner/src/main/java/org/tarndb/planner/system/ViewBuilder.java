@@ -1,7 +1,6 @@
 package org.tarndb.planner.system;
 
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,8 +12,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.algebra.VirtualTable.Column;
+import org.tarndb.planner.catalog.Definitions;
+import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgObjects.Selection;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.planner.function.SessionServices;
@@ -26,11 +28,11 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.DateTimes;
-import org.tarndb.storage.type.SqlType;
 
 /**
- * A builder for a view that has one row for each object of a stream. A column is declared by its name and its type, as in
- * {@code "relnatts int2"}.
+ * A builder for a view that has one row for each object of a stream. A {@link SystemRelation} declares the columns
+ * of PostgreSQL's views, and the builder computes those of them that it names. A column of another view is added by its
+ * name and its type, as in {@code "position int4"}.
  *
  * <p>A view whose stream starts from {@link Scan#selected} can declare {@linkplain #key keys}. A search for a key's value
  * then runs the same stream on only the schema objects that can have such a row.
@@ -108,6 +110,14 @@ final class ViewBuilder<T> {
                     .filter(object -> services().authorizer().canSee(ObjectAddress.of(object)));
         }
 
+        PgNames names() {
+            return new PgNames(objects(), context.session().searchPath());
+        }
+
+        Definitions definitions() {
+            return services().catalog().definitions(names());
+        }
+
         SessionServices services() {
             return context.session().services();
         }
@@ -140,6 +150,7 @@ final class ViewBuilder<T> {
 
     private final String name;
     private final Function<Scan, Stream<T>> source;
+    private final boolean declared;
     private final List<Column> columns = new ArrayList<>();
     private final List<ScanProperty<T>> properties = new ArrayList<>();
     private final Map<Integer, Key> keys = new LinkedHashMap<>();
@@ -148,10 +159,21 @@ final class ViewBuilder<T> {
     private ViewBuilder(String name, Function<Scan, Stream<T>> source) {
         this.name = name;
         this.source = source;
+        SystemRelation relation = SystemRelation.find(name);
+        declared = relation != null;
+        for (SystemRelation.Column column : relation == null ? List.<SystemRelation.Column>of() : relation.columns()) {
+            columns.add(new Column(column.name(), column.type()));
+            properties.add((item, scan) -> column.constant());
+        }
     }
 
     static <T> ViewBuilder<T> view(String name, Function<Scan, Stream<T>> source) {
         return new ViewBuilder<>(name, source);
+    }
+
+    /** Returns a declared relation that has no builder. */
+    static VirtualTable empty(String name) {
+        return view(name, scan -> Stream.empty()).build();
     }
 
     ViewBuilder<T> column(String declaration, Property<T> property) {
@@ -159,14 +181,16 @@ final class ViewBuilder<T> {
     }
 
     ViewBuilder<T> column(String declaration, ScanProperty<T> property) {
-        Column column = parse(declaration);
-        columns.add(column);
-        properties.add(
-                !column.type().equals(SqlType.INT2VECTOR)
-                        ? property
-                        : (item, scan) -> property.of(item, scan) instanceof List<?> vector
-                                ? ArrayShape.startingAt(0, vector.size()).apply(vector)
-                                : null);
+        String[] words = declaration.split(" ", 2);
+        if (!declared) {
+            columns.add(new Column(words[0], Objects.requireNonNull(BuiltinTypes.parse(words[1]))));
+            properties.add(property);
+        }
+        for (int i = 0; declared && i < columns.size(); i++) {
+            if (columns.get(i).name().equals(words[0])) {
+                properties.set(i, property);
+            }
+        }
         return this;
     }
 
@@ -226,24 +250,6 @@ final class ViewBuilder<T> {
         };
     }
 
-    /** Adds comma-separated columns that are NULL, or have the value after an equals sign, in every row. */
-    ViewBuilder<T> constants(String declarations) {
-        for (String declaration : declarations.split(",", -1)) {
-            String[] sides = declaration.strip().split("=", 2);
-            Object value = sides.length == 1 ? null : parse(sides[0]).type().parse(sides[1], ZoneOffset.UTC);
-            column(sides[0], item -> value);
-        }
-        return this;
-    }
-
-    private static Column parse(String declaration) {
-        String[] words = declaration.split(" ", 2);
-        SqlType type = words[1].equals("int2vector")
-                ? SqlType.INT2VECTOR
-                : Objects.requireNonNull(BuiltinTypes.parse(words[1]));
-        return new Column(words[0], words[1].matches("int2vector|name|oid") ? type : type.unconstrained());
-    }
-
     VirtualTable build() {
         return new VirtualTable(name, columns, List.copyOf(keys.keySet()), !keys.isEmpty() && !small, this::rows);
     }
@@ -283,6 +289,9 @@ final class ViewBuilder<T> {
         Object value = properties.get(field).of(item, scan);
         if (value instanceof Integer number) {
             return number.longValue();
+        }
+        if (value instanceof List<?> elements && columns.get(field).type().isVector()) {
+            return ArrayShape.startingAt(0, elements.size()).apply(elements);
         }
         if (value instanceof Instant instant) {
             return DateTimes.toMicros(instant);

@@ -145,6 +145,7 @@ class SortAndSetTest {
                 "ARRAY",
                 "ROW",
                 "OID_ALIAS",
+                "SYSTEM",
                 "REFCURSOR",
                 "VOID"
             },

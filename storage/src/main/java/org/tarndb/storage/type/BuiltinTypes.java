@@ -1,5 +1,6 @@
 package org.tarndb.storage.type;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -37,10 +38,20 @@ public final class BuiltinTypes {
     private static final int REAL_BITS = 24;
     private static final int DOUBLE_BITS = 53;
     private static final Map<String, TypeKind> KINDS = new HashMap<>();
+    /** The base types of the domains of {@code information_schema}. */
+    private static final Map<String, SqlType> STANDARD_DOMAINS = Map.of(
+            "sql_identifier",
+            SqlType.NAME,
+            "character_data",
+            SqlType.VARCHAR,
+            "yes_or_no",
+            SqlType.varchar(3),
+            "cardinal_number",
+            SqlType.INTEGER);
+
     private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(\\d{1,9}))?\\)");
     private static final Pattern UNSUPPORTED = Pattern.compile("point|line|lseg|box|path|polygon|circle"
-            + "|money|(sql)?xml|pg_lsn|[xct]id"
-            + "|regdictionary|(int2|oid)vector|aclitem");
++ "|money|(sql)?xml|regdictionary");
 
     static {
         for (TypeKind kind : TypeKind.values()) {
@@ -126,11 +137,21 @@ public final class BuiltinTypes {
         if (name.startsWith("_") && KINDS.containsKey(name.substring(1))) {
             return arrayOf(find(name.substring(1), modifiers));
         }
+        if (name.startsWith("information_schema.")) {
+            return STANDARD_DOMAINS.get(name.substring(name.indexOf('.') + 1));
+        }
         TypeKind kind = KINDS.get(name);
         if (kind == null) {
             for (OidAlias alias : OidAlias.values()) {
                 if (alias.type().shortName().equals(name)) {
                     return alias.type();
+                }
+            }
+            List<SqlType> others = new ArrayList<>(SystemType.ALL);
+            others.addAll(List.of(SqlType.BYTE_CHAR, SqlType.INT2VECTOR, SqlType.OIDVECTOR));
+            for (SqlType other : others) {
+                if (other.toString().equals(name)) {
+                    return other;
                 }
             }
             if (UNSUPPORTED.matcher(name).matches()) {

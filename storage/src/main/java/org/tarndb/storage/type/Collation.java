@@ -35,11 +35,16 @@ public enum Collation {
         if (type.kind() == TypeKind.ARRAY) {
             return SqlType.array(applyTo(type.element()));
         }
-        return SqlType.of(type.kind(), type.equals(SqlType.NAME) ? SqlType.UNSPECIFIED : type.precision(), ordinal());
+        return SqlType.of(
+                type.kind(), type.kind() == TypeKind.TEXT ? SqlType.UNSPECIFIED : type.precision(), ordinal());
     }
 
     /** Like {@link #applyTo}, but keeps the type's own collation if that takes precedence. */
     public SqlType passTo(SqlType type) {
-        return compareTo(of(type)) > 0 && !type.baseType().equals(SqlType.NAME) ? applyTo(type) : type;
+        return compareTo(of(type)) > 0
+                        && !type.baseType().equals(SqlType.NAME)
+                        && !type.baseType().equals(SqlType.BYTE_CHAR)
+                ? applyTo(type)
+                : type;
     }
 }

@@ -29,6 +29,7 @@ final class IntegerType extends LongType {
         return from.kind().isNumeric()
                 || from.kind().isNamedOid()
                 || from.kind() == TypeKind.BOOLEAN
+                || (from.equals(BYTE_CHAR) && kind() == TypeKind.INTEGER)
                 || (from.kind() == TypeKind.BIT && kind() != TypeKind.SMALLINT)
                 || from.kind() == TypeKind.BYTEA;
     }
@@ -50,6 +51,9 @@ final class IntegerType extends LongType {
         }
         if (value instanceof NamedOid object) {
             return Numbers.checkRange(object.oid(), this);
+        }
+        if (from.equals(BYTE_CHAR)) {
+            return (long) TextType.firstByte((String) value);
         }
         if (value instanceof String bits) {
             if (bits.length() > width() * Byte.SIZE) {
@@ -99,6 +103,16 @@ final class IntegerType extends LongType {
             throw Numbers.outOfRange(value, this);
         }
         return Integer.toUnsignedLong((int) oid);
+    }
+
+    @Override
+    public SqlType unconstrained() {
+        return this;
+    }
+
+    @Override
+    public String shortName() {
+        return precision() == UNSPECIFIED ? super.shortName() : "oid";
     }
 
     @Override

@@ -59,6 +59,11 @@ public abstract class SqlType {
     /** A TEXT that is truncated to 63 bytes. */
     public static final SqlType NAME = of(TypeKind.TEXT, 63, 0);
 
+    /** PostgreSQL's {@code "char"}: a TEXT that is truncated to one byte. */
+    public static final SqlType BYTE_CHAR = of(TypeKind.TEXT, 1, 0);
+
+    public static final SqlType OIDVECTOR = ArrayType.vector(OID);
+
     /** The type of the column lists in {@code pg_index}: an array that starts at subscript 0 and prints without braces. */
     public static final SqlType INT2VECTOR = ArrayType.vector(SMALLINT);
 
@@ -99,7 +104,7 @@ public abstract class SqlType {
                     type.scale,
                     type.kind == TypeKind.ARRAY ? type.element() : null,
                     type.kind == TypeKind.ENUM ? type.enumDef() : null,
-                    type.equals(INT2VECTOR),
+                    type.isVector(),
                     type.compositeDef(),
                     type instanceof ExtensionType added ? added.name() : null);
         }
@@ -176,6 +181,7 @@ public abstract class SqlType {
             case UUID -> new UuidType();
             case OID_ALIAS -> new OidAliasType(OidAlias.values()[scale]);
             case REFCURSOR, VOID -> new OpaqueTextType(kind);
+            case SYSTEM -> SystemType.ALL.get(scale);
             case JSON -> new JsonType();
             case JSONB -> new JsonbType();
             case JSONPATH -> new JsonPathType();
@@ -216,6 +222,11 @@ public abstract class SqlType {
             throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "type void has no array type");
         }
         return new ArrayType(element);
+    }
+
+    /** Returns whether this is {@link #INT2VECTOR} or {@link #OIDVECTOR}. */
+    public final boolean isVector() {
+        return equals(INT2VECTOR) || equals(OIDVECTOR);
     }
 
     /** Returns an anonymous row type. */
@@ -298,6 +309,7 @@ public abstract class SqlType {
         return (baseType().kind == TypeKind.ROW && baseType().compositeDef() == null)
                 || baseType().kind == TypeKind.UNKNOWN
                 || baseType() instanceof OpaqueTextType
+                || baseType().kind == TypeKind.SYSTEM
                 || baseType().kind == TypeKind.OID_ALIAS;
     }
 

@@ -16,6 +16,16 @@ class TextType extends SqlType {
         }
     }
 
+    /** Creates a type without a collation, whose scale tells it from the others of its kind. */
+    TextType(TypeKind kind, int code) {
+        super(kind, UNSPECIFIED, code);
+    }
+
+    @Override
+    public SqlType unconstrained() {
+        return isName() ? this : super.unconstrained();
+    }
+
     @Override
     Object input(String text, ZoneId zone) {
         return text;
@@ -28,6 +38,13 @@ class TextType extends SqlType {
 
     @Override
     Object convert(Object value, SqlType from, ZoneId zone) {
+        if (equals(BYTE_CHAR) && from.equals(INTEGER)) {
+            long code = (Long) value;
+            if (code != (byte) code) {
+                throw Numbers.outOfRange(value, this);
+            }
+            return byteText((byte) code);
+        }
         if (from.kind() == TypeKind.CHAR && kind() != TypeKind.CHAR) {
             return stripPadding((String) value);
         }
@@ -37,6 +54,9 @@ class TextType extends SqlType {
     @Override
     Object constrain(Object value, boolean truncate) {
         String text = (String) value;
+        if (isName() && precision() == 1) {
+            return text.isEmpty() ? text : byteText(firstByte(text));
+        }
         if (isName()) {
             CharBuffer characters = CharBuffer.wrap(text);
             StandardCharsets.UTF_8.newEncoder().encode(characters, ByteBuffer.allocate(precision()), true);
@@ -54,13 +74,41 @@ class TextType extends SqlType {
         return text.substring(0, end);
     }
 
+    /** Returns the value of a {@code "char"}, whose text form is an octal escape unless it is ASCII. */
+    static byte firstByte(String text) {
+        if (text.length() == 4 && text.matches("\\\\[0-3][0-7]{2}")) {
+            return (byte) Integer.parseInt(text.substring(1), 8);
+        }
+        return text.isEmpty() ? 0 : Utf8.encode(text)[0];
+    }
+
+    private static String byteText(byte code) {
+        return code == 0 ? "" : code > 0 ? Character.toString(code) : "\\" + Integer.toOctalString(code & 0xFF);
+    }
+
+    @Override
+    public byte[] send(Object value) {
+        return equals(BYTE_CHAR) ? new byte[] {firstByte((String) value)} : super.send(value);
+    }
+
+    @Override
+    public Object receive(ByteBuffer data) {
+        return equals(BYTE_CHAR) ? byteText(data.get()) : super.receive(data);
+    }
+
+    @Override
+    public String shortName() {
+        return !isName() ? super.shortName() : precision() == 1 ? "char" : "name";
+    }
+
+    /** Returns whether this is {@code name} or {@code "char"}. */
     private boolean isName() {
         return kind() == TypeKind.TEXT && precision() != UNSPECIFIED;
     }
 
     @Override
     public String toString() {
-        return isName() ? "name" : super.toString();
+        return !isName() ? super.toString() : precision() == 1 ? "\"char\"" : "name";
     }
 
     static String stripPadding(String text) {

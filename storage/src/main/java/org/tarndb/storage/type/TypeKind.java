@@ -93,6 +93,8 @@ public enum TypeKind {
     ROW("record", "record", OBJECT, 'P', 2249, 2287, -1),
     /** {@code String}: the text of a literal whose type is not resolved yet. Columns cannot have this type. */
     UNKNOWN("unknown", "unknown", OBJECT, 'X', 705, 0, -2),
+    /** {@code String}: a value of a {@link SystemType}. Columns cannot have this type. */
+    SYSTEM("tid", "tid", OBJECT, 'U', 0, 0, -1),
     /** {@link NamedOid}: a value of {@code regclass} or a similar type. Columns cannot have this type. */
     OID_ALIAS("regclass", "regclass", OBJECT, 'N', 0, 0, 4);
 

@@ -51,9 +51,11 @@ public final class TypeOids {
         for (OidAlias alias : OidAlias.values()) {
             add(alias.oid, alias.arrayOid, 4, alias.type());
         }
-        add(new Entry(18, 1002, "char", 1, SqlType.TEXT));
-        add(new Entry(19, 1003, "name", 64, SqlType.TEXT));
-        add(new Entry(26, 1028, "oid", 4, SqlType.BIGINT));
+        add(18, 1002, 1, SqlType.BYTE_CHAR);
+        add(19, 1003, 64, SqlType.NAME);
+        add(26, 1028, 4, SqlType.OID);
+        add(30, 0, -1, SqlType.OIDVECTOR);
+        SystemType.ALL.forEach(type -> add(type.oid, type.arrayOid, type.length, type));
     }
 
     private TypeOids() {}
@@ -66,7 +68,7 @@ public final class TypeOids {
         ENTRIES.add(entry);
         BY_TYPE.putIfAbsent(entry.type, entry);
         SqlType type = entry.type.kind() == TypeKind.OID_ALIAS ? SqlType.TEXT : entry.type;
-        if (entry.arrayOid != 0 && (!type.isPseudoType() || type.kind() == TypeKind.REFCURSOR)) {
+        if (entry.arrayOid != 0 && type.kind() != TypeKind.ROW) {
             BY_OID.put(entry.oid, type);
             BY_OID.put(entry.arrayOid, SqlType.array(type));
         }
@@ -92,7 +94,7 @@ public final class TypeOids {
     }
 
     public static int of(SqlType type) {
-        boolean array = type.kind() == TypeKind.ARRAY && !type.equals(SqlType.INT2VECTOR);
+        boolean array = type.kind() == TypeKind.ARRAY && !type.isVector();
         SqlType base = array ? type.element() : type;
         if (base.kind() == TypeKind.ENUM) {
             return (int) ofObject(base.enumDef().id()) + (array ? 1 : 0);
@@ -123,7 +125,7 @@ public final class TypeOids {
 
     /** Returns {@code pg_type.typlen}. */
     public static int length(SqlType type) {
-        return type.kind().oid == 0 ? type.kind().length : entry(type).length;
+        return type.kind().oid == 0 && type.kind() != TypeKind.SYSTEM ? type.kind().length : entry(type).length;
     }
 
     /** Returns {@code pg_attribute.atttypmod}, which is -1 for a type without modifiers. */

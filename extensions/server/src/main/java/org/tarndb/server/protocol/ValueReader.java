@@ -3,7 +3,6 @@ package org.tarndb.server.protocol;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,40 +55,35 @@ public final class ValueReader {
         }
     }
 
-    /** Reads a binary {@code oid} as a bigint. */
-    public static @Nullable Long readOid(MessageReader in) {
-        return read(in, SqlType.INTEGER, true, ZoneOffset.UTC) instanceof Long signed
-                ? Integer.toUnsignedLong(signed.intValue())
-                : null;
-    }
-
     private static Object readBinary(ByteBuffer data, SqlType type, ZoneId zone) {
-        Object value = switch (type.kind()) {
-            case BOOLEAN -> data.get() != 0;
-            case SMALLINT -> (long) data.getShort();
-            case INTEGER -> (long) data.getInt();
-            case BIGINT -> data.getLong();
-            case REAL -> (double) data.getFloat();
-            case DOUBLE_PRECISION -> data.getDouble();
-            case DECIMAL -> type.parse(readNumeric(data), zone);
-            case BYTEA -> readBytes(data);
-            case DATE -> toDate(data.getInt());
-            case TIME -> toTime(data.getLong());
-            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> toTimestamp(data.getLong());
-            case INTERVAL -> {
-                long micros = data.getLong();
-                int days = data.getInt();
-                yield new Interval(data.getInt(), days, micros);
-            }
-            case JSONB -> {
-                require(data.get() == ValueWriter.JSONB_VERSION, type);
-                yield type.parse(readText(data), zone);
-            }
-            case ARRAY -> readArray(data, type, zone);
-            case ROW -> readRow(data, type, zone);
-            case CHAR, VARCHAR, TEXT, JSON, ENUM, UNKNOWN, OID_ALIAS -> type.parse(readText(data), zone);
-            default -> type instanceof RangeType range ? readRange(data, range, zone) : type.receive(data);
-        };
+        Object value = type.equals(SqlType.BYTE_CHAR)
+                ? type.receive(data)
+                : switch (type.kind()) {
+                    case BOOLEAN -> data.get() != 0;
+                    case SMALLINT -> (long) data.getShort();
+                    case INTEGER -> (long) data.getInt();
+                    case BIGINT -> type.equals(SqlType.OID) ? Integer.toUnsignedLong(data.getInt()) : data.getLong();
+                    case REAL -> (double) data.getFloat();
+                    case DOUBLE_PRECISION -> data.getDouble();
+                    case DECIMAL -> type.parse(readNumeric(data), zone);
+                    case BYTEA -> readBytes(data);
+                    case DATE -> toDate(data.getInt());
+                    case TIME -> toTime(data.getLong());
+                    case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> toTimestamp(data.getLong());
+                    case INTERVAL -> {
+                        long micros = data.getLong();
+                        int days = data.getInt();
+                        yield new Interval(data.getInt(), days, micros);
+                    }
+                    case JSONB -> {
+                        require(data.get() == ValueWriter.JSONB_VERSION, type);
+                        yield type.parse(readText(data), zone);
+                    }
+                    case ARRAY -> readArray(data, type, zone);
+                    case ROW -> readRow(data, type, zone);
+                    case CHAR, VARCHAR, TEXT, JSON, ENUM, UNKNOWN, OID_ALIAS -> type.parse(readText(data), zone);
+                    default -> type instanceof RangeType range ? readRange(data, range, zone) : type.receive(data);
+                };
         require(!data.hasRemaining(), type);
         return value;
     }

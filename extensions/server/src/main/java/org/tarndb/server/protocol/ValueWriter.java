@@ -13,6 +13,7 @@ import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
 /** The encoder of result values. The binary formats are those of PostgreSQL's {@code send} functions. */
@@ -56,7 +57,11 @@ public final class ValueWriter {
 
     private static void writeBinary(MessageWriter out, SqlType type, Object value, ZoneId zone) {
         long number = value instanceof Long boxed ? boxed : 0;
-        switch (type.kind()) {
+        if (type.equals(SqlType.BYTE_CHAR)) {
+            out.bytes(type.send(value));
+            return;
+        }
+        switch (type.equals(SqlType.OID) ? TypeKind.INTEGER : type.kind()) {
             case BOOLEAN -> out.int8((Boolean) value ? 1 : 0);
             case SMALLINT -> out.int16((int) number);
             case INTEGER -> out.int32((int) number);

@@ -55,7 +55,7 @@ public enum FileType {
             case TIMESTAMP -> TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> INSTANT;
             case UUID -> UUID;
-            case OID_ALIAS, UNKNOWN -> throw new IllegalArgumentException("invalid column type " + type);
+            case OID_ALIAS, SYSTEM, UNKNOWN -> throw new IllegalArgumentException("invalid column type " + type);
             default -> FORMATTED;
         };
     }

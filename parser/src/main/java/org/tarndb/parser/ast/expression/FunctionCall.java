@@ -17,6 +17,7 @@ import org.tarndb.parser.ast.query.SortItem;
  * @param orderBy the ORDER BY inside an aggregate's parentheses
  * @param withinGroup the keys of {@code WITHIN GROUP (ORDER BY ...)}
  * @param filter the condition of {@code FILTER (WHERE ...)}, or null
+ * @param syntax the keyword syntax that the call was written in, with a digit for each argument, or null
  * @param over the window, or null if there is no OVER clause
  */
 public record FunctionCall(
@@ -29,6 +30,7 @@ public record FunctionCall(
         @Nullable Expression filter,
         NullTreatment nullTreatment,
         @Nullable Window over,
+        @Nullable String syntax,
         Position position)
         implements Expression {
     public FunctionCall {
@@ -53,7 +55,13 @@ public record FunctionCall(
                 null,
                 NullTreatment.UNSPECIFIED,
                 null,
+                null,
                 name.position());
+    }
+
+    public FunctionCall withSyntax(String template) {
+        return new FunctionCall(
+                name, arguments, star, distinct, orderBy, withinGroup, filter, nullTreatment, over, template, position);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.tarndb.parser.ast.query;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
@@ -56,4 +57,21 @@ public record QueryExpression(
     public record RowLimit(
             @Nullable Expression offset, @Nullable Expression count, boolean withTies, Position position)
             implements Node {}
+
+    /** Combines the clauses inside and outside parentheses. Returns null if there are none inside or one is repeated. */
+    public @Nullable QueryExpression merged() {
+        if (!(body instanceof QueryExpression inner)
+                || (with != null && inner.with != null)
+                || (limit != null && inner.limit != null)
+                || (!orderBy.isEmpty() && !inner.orderBy.isEmpty())) {
+            return null;
+        }
+        return new QueryExpression(
+                with == null ? inner.with : with,
+                inner.body,
+                orderBy.isEmpty() ? inner.orderBy : orderBy,
+                limit == null ? inner.limit : limit,
+                Stream.concat(inner.locks.stream(), locks.stream()).toList(),
+                position);
+    }
 }

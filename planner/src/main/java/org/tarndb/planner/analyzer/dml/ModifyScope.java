@@ -11,11 +11,14 @@ import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.exec.modify.ModifyLayout;
 import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.expr.Case;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** The names that a data-modifying statement can use, and their translation to a {@link ModifyLayout}. */
@@ -82,6 +85,11 @@ final class ModifyScope {
     }
 
     Expr afterChange(Expr expr) {
+        if (Exprs.contains(
+                expr, part -> part instanceof CastExpr cast && target.hidden().contains(cast.operand()))) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "returning ctid of the modified table is not supported");
+        }
         return translate(expr, ModifyLayout.RETURNED);
     }
 

@@ -226,6 +226,7 @@ final class CommonTableDefinition {
                 mayRecurse && body instanceof SetOperation union && union.operator() == SetOperation.Operator.UNION
                         ? analyzeUnion(union, inner)
                         : new QueryAnalyzer(inner).analyzeTyped(body);
+        environment.context().recordColumns(node.query(), query.columns());
         result = AnalyzedQuery.of(
                 scope(query, outside, inner).toRel(environment.subqueries()),
                 OutputColumn.columns(RowScope.rename(query.columns(), node.columns())));

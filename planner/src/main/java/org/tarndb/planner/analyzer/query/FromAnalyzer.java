@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
@@ -38,6 +39,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.scan.ParameterScan;
 import org.tarndb.planner.exec.scan.UnpopulatedScan;
@@ -77,7 +79,11 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
     private FromItem analyze(TableReference item) {
         environment.context().enter();
         try {
-            return item.accept(this);
+            FromItem analyzed = item.accept(this);
+            environment
+                    .context()
+                    .recordColumns(item, Objects.requireNonNull(analyzed.row().columns(null)));
+            return analyzed;
         } finally {
             environment.context().exit();
         }
@@ -116,6 +122,11 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                     .privileges()
                     .addBuiltIn(catalog ->
                             new NameResolver(catalog, path).resolve(node.name()).equals(name));
+            if (version != null
+                    && SystemRelation.find(name.name()) != null
+                    && Objects.requireNonNull(SystemRelation.find(name.name())).query() != null) {
+                throw StatementErrors.unsupported("AS OF on this view", node);
+            }
             return FromItem.of(
                     systemView(version == null ? system : system.asOf(version), name),
                     alias,
@@ -184,11 +195,32 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
     }
 
     private AnalyzedQuery systemView(VirtualTable view, ObjectName name) {
+        SystemRelation declared = SystemRelation.find(view.name());
+        if (declared != null && declared.query() != null) {
+            return derive(declared, (Query) new SqlParser().parse(declared.query()), name);
+        }
         return AnalyzedQuery.of(
                 environment.compilation().scan(view),
                 view.columns().stream()
                         .map(column -> new ResultColumn(column.name(), column.name(), column.type(), true, name))
                         .toList());
+    }
+
+    /** Expands a system view that is defined by a query, whose outputs are matched by name. */
+    private AnalyzedQuery derive(SystemRelation view, Query definition, ObjectName name) {
+        BindContext context = environment.context();
+        AnalyzedQuery query = context.inStoredSql(
+                () -> new QueryAnalyzer(Environment.root(environment.compilation())).analyzeTyped(definition));
+        List<OutputColumn> columns = new ArrayList<>();
+        for (SystemRelation.Column column : view.columns()) {
+            OutputColumn output = RowScope.find(query.columns(), Identifiers.of(column.name()));
+            columns.add(new OutputColumn(
+                    output == null
+                            ? new Literal(column.type(), column.constant())
+                            : context.coercer().coerce(output.expr(), column.type()),
+                    new ResultColumn(column.name(), column.name(), column.type(), true, name)));
+        }
+        return new AnalyzedQuery(query.input(), columns);
     }
 
     private AnalyzedQuery expand(ViewDef view) {

@@ -61,7 +61,9 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         environment.compilation().countRelation();
         environment.context().enter();
         try {
-            return query.accept(this);
+            AnalyzedQuery analyzed = query.accept(this);
+            environment.context().recordColumns(query, analyzed.columns());
+            return analyzed;
         } catch (TarnException e) {
             throw StatementErrors.locate(query, e);
         } finally {
@@ -90,26 +92,9 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         return environment.compilation().modify(node.statement(), environment);
     }
 
-    /** Combines the clauses inside and outside parentheses. Returns null if there are none inside or one is repeated. */
-    private static @Nullable QueryExpression mergeClauses(QueryExpression outer) {
-        if (!(outer.body() instanceof QueryExpression inner)
-                || (outer.with() != null && inner.with() != null)
-                || (outer.limit() != null && inner.limit() != null)
-                || (!outer.orderBy().isEmpty() && !inner.orderBy().isEmpty())) {
-            return null;
-        }
-        return new QueryExpression(
-                outer.with() == null ? inner.with() : outer.with(),
-                inner.body(),
-                outer.orderBy().isEmpty() ? inner.orderBy() : outer.orderBy(),
-                outer.limit() == null ? inner.limit() : outer.limit(),
-                Stream.concat(inner.locks().stream(), outer.locks().stream()).toList(),
-                outer.position());
-    }
-
     @Override
     public AnalyzedQuery visitQueryExpression(QueryExpression node) {
-        QueryExpression merged = mergeClauses(node);
+        QueryExpression merged = node.merged();
         if (merged != null) {
             return analyze(merged);
         }

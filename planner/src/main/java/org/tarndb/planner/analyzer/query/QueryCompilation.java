@@ -94,6 +94,11 @@ public final class QueryCompilation implements QueryPlanner {
                 OutputColumn.columns(analyzed.columns()));
     }
 
+    /** Analyzes a query without planning it. */
+    public void analyze(Query query) {
+        new QueryAnalyzer(environment).analyzeTyped(query);
+    }
+
     @Override
     public Plan planSource(Select select, SourceColumns columns) {
         FromItem from = new FromAnalyzer(environment, environment).analyze(select.from());

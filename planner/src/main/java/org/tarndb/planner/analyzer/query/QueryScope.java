@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
@@ -62,6 +63,10 @@ record QueryScope(
     @Override
     public @Nullable OutputColumn column(QualifiedName name) {
         OutputColumn column = row.column(name);
+        Bindings bindings = environment.context().bindings();
+        if (bindings != null && column != null) {
+            bindings.sources().put(name, row.sourceOf(name, column));
+        }
         if (column == null && name.isSimple()) {
             column = RowScope.find(aliases, name.last());
         }

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -27,6 +28,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.constraint.ColumnConversion;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.exec.modify.RowExpr;
@@ -224,7 +226,13 @@ final class AlterTableExecutor {
                         drop.behavior() == DropBehavior.CASCADE);
             }
         } else if (action instanceof AlterTableAction.DropConstraint drop) {
-            if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
+            int required = IntStream.range(0, table.columns().size())
+                    .filter(i -> drop.name().text().equals(PgObjects.implicitNotNull(table, i)))
+                    .findFirst()
+                    .orElse(-1);
+            if (required >= 0) {
+                allowNulls(table.columns().get(required), drop);
+            } else if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
                 table.checks().stream()
                         .filter(check -> check.notNull()
                                 && check.name().equals(drop.name().text()))

@@ -2,13 +2,13 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
@@ -36,9 +36,9 @@ final class ConstraintNames {
     /** Reserves an unused name, appending a number to the suffix if necessary. */
     String generate(List<String> columns, String suffix) {
         String joined = String.join("_", columns);
-        String name = compose(joined, suffix);
+        String name = PgNames.compose(table.name(), joined, suffix);
         for (int i = 1; isTaken(name); i++) {
-            name = compose(joined, suffix + i);
+            name = PgNames.compose(table.name(), joined, suffix + i);
         }
         taken.add(name);
         return name;
@@ -55,22 +55,6 @@ final class ConstraintNames {
             names.add(name);
         });
         return names;
-    }
-
-    /** Joins the parts, shortening the longer of the first two until the name fits. */
-    private String compose(String columns, String suffix) {
-        String separator = columns.isEmpty() ? "" : "_";
-        int tableBytes = table.name().getBytes(StandardCharsets.UTF_8).length;
-        int columnsBytes = columns.getBytes(StandardCharsets.UTF_8).length;
-        while (tableBytes + separator.length() + columnsBytes + 1 + suffix.length() > Identifier.MAX_BYTES) {
-            if (tableBytes > columnsBytes) {
-                tableBytes--;
-            } else {
-                columnsBytes--;
-            }
-        }
-        return Identifier.truncate(table.name(), tableBytes) + separator + Identifier.truncate(columns, columnsBytes)
-                + "_" + suffix;
     }
 
     private boolean isTaken(String name) {

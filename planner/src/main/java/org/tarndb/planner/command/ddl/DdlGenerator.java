@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.storage.catalog.Catalog;
@@ -193,7 +194,7 @@ public final class DdlGenerator {
                 : quote(table.columns().get(part.ordinal()).name());
         String nulls = part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST";
         return key
-                + PgRelation.operatorClass(part)
+                + PgRelation.operatorClass(part, Definitions.STORED)
                 + (part.descending() ? " DESC" : "")
                 + (part.nullsFirst() == part.descending() ? "" : nulls);
     }
@@ -230,7 +231,7 @@ public final class DdlGenerator {
             case FUNCTION, PROCEDURE ->
                 name(catalog.containerOf(address)) + "("
                         + PgRoutines.arguments(
-                                (RoutineDef) catalog.containerOf(address), false, RoutineHandler::typeName)
+                                (RoutineDef) catalog.containerOf(address), null, RoutineHandler::typeName)
                         + ")";
             case COLUMN, DEFAULT -> name(catalog.containerOf(address)) + "." + quote(name);
             case CONSTRAINT ->

@@ -290,7 +290,7 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
         } else if (domain.value().effectiveDefault() != null) {
             script.defer(defaultPart, alter + " DROP DEFAULT"); // CREATE DOMAIN copies the default of the base.
         }
-        script.inlineChecks(domain, domain.checks(), check -> PgConstraint.ofDomain(check, true))
+        script.inlineChecks(domain, domain.checks(), PgConstraint::ofDomain)
                 .forEach(clause -> create.append("\n    ").append(clause));
         script.create(domain, create.toString());
     }

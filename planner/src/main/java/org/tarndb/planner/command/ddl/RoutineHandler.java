@@ -34,6 +34,7 @@ import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.Routines;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.SettingValues;
+import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.SessionServices;
@@ -279,7 +280,7 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
     }
 
     private static String definition(RoutineDef routine, boolean orReplace) {
-        return PgRoutines.definition(routine, orReplace, RoutineHandler::typeName)
+        return PgRoutines.definition(routine, orReplace, Definitions.STORED, RoutineHandler::typeName)
                 .strip();
     }
 

@@ -183,7 +183,8 @@ public final class TableCommands {
             if (statement instanceof CreateTableAs
                     && (type.baseType().kind() == TypeKind.OID_ALIAS
                             || type.baseType().kind() == TypeKind.REFCURSOR
-                            || type.equals(SqlType.INT2VECTOR))) {
+                            || type.baseType().kind() == TypeKind.SYSTEM
+                            || type.isVector())) {
                 throw StatementErrors.unsupported("a column of type " + type, statement)
                         .withHint("Cast the value to text.");
             }

@@ -25,6 +25,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Routines;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgTrigger;
 import org.tarndb.planner.constraint.TriggerConditions;
 import org.tarndb.planner.expr.Exprs;
@@ -356,7 +357,9 @@ public final class TriggerCommands {
         for (TriggerDef trigger : relation.triggers()) {
             ObjectAddress address = address(relation, trigger);
             script.addTrigger(
-                    address, new PgTrigger(relation, trigger).definition(script.catalog, DdlGenerator::name, true));
+                    address,
+                    new PgTrigger(relation, trigger)
+                            .definition(script.catalog, DdlGenerator::name, Definitions.STORED, true));
             if (trigger.mode() != TriggerDef.Mode.ORIGIN) {
                 String action = trigger.mode() == TriggerDef.Mode.DISABLED ? "DISABLE" : "ENABLE " + trigger.mode();
                 script.addTrigger(

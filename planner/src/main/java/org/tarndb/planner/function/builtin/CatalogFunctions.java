@@ -39,12 +39,12 @@ final class CatalogFunctions implements FunctionLibrary {
                         CatalogFunctions::setValue)
                 .volatileResult();
         d.setReturning(
-                        "pg_get_sequence_data(sequence text) -> table(last_value bigint, is_called boolean)",
+                        "pg_get_sequence_data(sequence T) -> table(last_value bigint, is_called boolean) for text, regclass",
                         "Position of a sequence.",
                         CatalogFunctions::position)
                 .volatileResult();
         d.scalar(
-                        "current_schema() -> text",
+                        "current_schema() -> name",
                         "First existing schema in the search path.",
                         a -> a.context()
                                 .session()
@@ -53,7 +53,7 @@ final class CatalogFunctions implements FunctionLibrary {
                 .mayReturnNull()
                 .stable();
         d.scalar(
-                        "current_schemas(implicit boolean) -> text[]",
+                        "current_schemas(implicit boolean) -> name[]",
                         "Existing schemas in the search path.",
                         CatalogFunctions::currentSchemas)
                 .stable();

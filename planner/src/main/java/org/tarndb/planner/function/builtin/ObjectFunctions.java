@@ -1,5 +1,7 @@
 package org.tarndb.planner.function.builtin;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.api.FunctionInfo;
+import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
@@ -36,8 +39,12 @@ import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.ArrayShape;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeOids;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -64,7 +71,7 @@ final class ObjectFunctions implements FunctionLibrary {
         absentFeatures(d);
         lookup(
                 d,
-                "pg_get_userbyid(oid) -> text",
+                "pg_get_userbyid(oid) -> name",
                 "Name of a user.",
                 a -> Optional.ofNullable(objects(a).user(a.integer(0)))
                         .map(UserDef::name)
@@ -73,7 +80,7 @@ final class ObjectFunctions implements FunctionLibrary {
                         (long) SystemFunctions.services(a).triggerDepth())
                 .stable();
         d.scalar(
-                "pg_encoding_to_char(integer) -> text",
+                "pg_encoding_to_char(integer) -> name",
                 "Name of an encoding.",
                 a -> a.integer(0) == UTF8_ENCODING ? "UTF8" : "");
         d.setReturning(
@@ -83,6 +90,20 @@ final class ObjectFunctions implements FunctionLibrary {
                                                 new PgObjects.Location(a.integer(0), a.integer(1), a.integer(2))))
                                 .iterator())
                 .stable();
+        d.setReturning(
+                "pg_options_to_table(text[]) -> table(option_name text, option_value text)",
+                "Splits options of the form `name=value`.",
+                a -> SqlType.elements(a.value(0)).stream()
+                        .<@Nullable Object[]>map(
+                                option -> Arrays.copyOf(String.valueOf(option).split("=", 2), 2, Object[].class))
+                        .iterator());
+        d.scalar("_pg_name_bytes(name) -> \"char\"[]", "Implements subscripts of a `name`.", a -> {
+            List<Object> bytes = new ArrayList<>();
+            for (byte code : Arrays.copyOf(SqlType.TEXT.encode(a.text(0)), TypeOids.length(SqlType.NAME))) {
+                bytes.add(Casts.cast((long) code, SqlType.INTEGER, SqlType.BYTE_CHAR));
+            }
+            return ArrayShape.startingAt(0, bytes.size()).apply(bytes);
+        });
         d.setReturning(
                 "pg_get_keywords() -> table(word text, catcode text, catdesc text)",
                 "The SQL keywords.",
@@ -151,9 +172,10 @@ final class ObjectFunctions implements FunctionLibrary {
                 .acceptsNulls()
                 .stable();
         d.scalar(
-                        "pg_get_expr(expression text, relation oid, pretty boolean = false) -> text",
+                        "pg_get_expr(expression pg_node_tree, relation oid, pretty boolean = false) -> text",
                         "Text of an expression from a catalog view.",
-                        a -> PgExpressions.print(a.text(0), a.bool(2)))
+                        a -> PgExpressions.print((String) a.value(0), objects(a), definitions(a), a.bool(2)))
+                .mayReturnNull()
                 .stable();
         lookup(
                 d,
@@ -167,18 +189,18 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_get_constraintdef(oid, pretty boolean = false) -> text",
                 "Definition of a constraint.",
                 a -> Optional.ofNullable(objects(a).constraint(a.integer(0)))
-                        .map(constraint -> constraint.definition(names(a), a.bool(1))));
+                        .map(constraint -> constraint.definition(names(a), definitions(a), a.bool(1))));
         lookup(
                 d,
                 "pg_get_triggerdef(oid, pretty boolean = false) -> text",
                 "Definition of a trigger.",
                 a -> Optional.ofNullable(objects(a).trigger(a.integer(0)))
-                        .map(trigger -> trigger.definition(names(a), a.bool(1))));
+                        .map(trigger -> trigger.definition(names(a), definitions(a), a.bool(1))));
         lookup(
                 d,
-                "pg_get_viewdef(regclass [, pretty boolean]) -> text",
+                "pg_get_viewdef(regclass, pretty boolean = false) -> text",
                 "Query of a view.",
-                a -> relation(a, 0).map(PgRelation::query));
+                a -> relation(a, 0).map(view -> view.query(definitions(a), a.bool(1))));
         lookup(
                 d,
                 "pg_get_serial_sequence(regclass, column_name text) -> text",
@@ -204,23 +226,30 @@ final class ObjectFunctions implements FunctionLibrary {
                 a -> routine(a)
                         .filter(routine -> a.integer(1) >= 1
                                 && a.integer(1) <= routine.parameters().size())
-                        .map(routine -> PgExpressions.defaultOf(
-                                routine.parameters().get((int) a.integer(1) - 1).value())));
+                        .map(routine -> definitions(a)
+                                .defaultOf(
+                                        routine.parameters()
+                                                .get((int) a.integer(1) - 1)
+                                                .value(),
+                                        null)));
         lookup(
                 d,
                 "pg_get_functiondef(oid) -> text",
                 "Statement that creates a stored function or procedure.",
-                a -> routine(a).map(routine -> PgRoutines.definition(routine, true, names(a)::printType)));
+                a -> routine(a)
+                        .map(routine -> PgRoutines.definition(routine, true, definitions(a), names(a)::printType)));
         lookup(
                 d,
                 "pg_get_function_sqlbody(oid) -> text",
                 "Unquoted body of a routine.",
-                a -> routine(a).map(PgRoutines::sqlBody));
+                a -> routine(a)
+                        .filter(routine -> PgRoutines.sqlBody(routine) != null)
+                        .map(definitions(a)::body));
         d.scalar(
-                        "oidvectortypes(text) -> text",
+                        "oidvectortypes(oid[]) -> text",
                         "Names of the types in `proargtypes`.",
-                        a -> Stream.of(a.text(0).split(" ", -1))
-                                .filter(oid -> !oid.isEmpty())
+                        a -> SqlType.elements(a.value(0)).stream()
+                                .filter(Objects::nonNull)
                                 .map(oid -> new OidCasts(OidAlias.REGTYPE, names(a))
                                         .require(oid)
                                         .name())
@@ -230,7 +259,8 @@ final class ObjectFunctions implements FunctionLibrary {
 
     private static Optional<String> arguments(Arguments a, boolean withDefaults) {
         return routine(a)
-                .map(routine -> PgRoutines.arguments(routine, withDefaults, names(a)::printType))
+                .map(routine ->
+                        PgRoutines.arguments(routine, withDefaults ? definitions(a) : null, names(a)::printType))
                 .or(() -> function(a).map(function -> PgFunctions.print(function.parameters())));
     }
 
@@ -324,7 +354,7 @@ final class ObjectFunctions implements FunctionLibrary {
     private static void absentFeatures(Declarations d) {
         lookup(
                 d,
-                "pg_get_ruledef(oid [, pretty boolean]) -> text; pg_get_statisticsobjdef_columns pg_get_partkeydef(oid) -> text",
+                "pg_get_ruledef(oid [, pretty boolean]) -> text; pg_get_statisticsobjdef pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_partition_constraintdef(oid) -> text",
                 "Always null.",
                 a -> Optional.empty());
         d.scalar("pg_tablespace_location(oid) -> text", "An empty string.", a -> "");
@@ -348,6 +378,10 @@ final class ObjectFunctions implements FunctionLibrary {
     static PgObjects objects(Arguments a) {
         SessionCatalog session = SystemFunctions.services(a).catalog();
         return session.describe(session.catalog());
+    }
+
+    private static Definitions definitions(Arguments a) {
+        return SystemFunctions.services(a).catalog().definitions(names(a));
     }
 
     static PgNames names(Arguments a) {
@@ -382,9 +416,11 @@ final class ObjectFunctions implements FunctionLibrary {
     private static String indexDefinition(Arguments a, PgRelation index) {
         int position = (int) a.integer(1);
         if (position == 0) {
-            return index.indexDefinition(names(a), a.bool(2));
+            return index.indexDefinition(names(a), definitions(a), a.bool(2));
         }
-        return position < 0 || position > index.columns().size() ? "" : index.indexColumn(position - 1);
+        return position < 0 || position > index.columns().size()
+                ? ""
+                : index.indexColumn(position - 1, definitions(a), a.bool(2));
     }
 
     private static @Nullable String serialSequence(Arguments a, SchemaObject table) {

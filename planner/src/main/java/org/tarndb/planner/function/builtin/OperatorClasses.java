@@ -124,12 +124,7 @@ public final class OperatorClasses {
             case 'I' -> "inet";
             case 'P' -> "record";
             case 'R' -> type.shortName().contains("multi") ? "multirange" : "range";
-            default ->
-                type.equals(SqlType.OID)
-                        ? "oid"
-                        : type.equals(SqlType.NAME)
-                                ? "name"
-                                : type.kind() == TypeKind.VARCHAR ? "text" : type.shortName();
+            default -> type.kind() == TypeKind.VARCHAR ? "text" : type.shortName();
         };
     }
 

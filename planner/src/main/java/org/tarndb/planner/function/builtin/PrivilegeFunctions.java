@@ -3,10 +3,15 @@ package org.tarndb.planner.function.builtin;
 import static org.tarndb.planner.function.builtin.ObjectFunctions.lookup;
 import static org.tarndb.planner.function.builtin.ObjectFunctions.objects;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgNames;
@@ -24,10 +29,27 @@ import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.OidAlias;
+import org.tarndb.storage.type.SqlType;
 
 /** The functions that test privileges. Their arguments are an optional user, an object and a list of privileges. */
 final class PrivilegeFunctions implements FunctionLibrary {
     private static final String GRANT_OPTION = " with grant option";
+    private static final Pattern ACL_ITEM = Pattern.compile("((?:\"[^\"]*+\")*+\\w*+)=([a-zA-Z*]*+)/(.+)");
+    /** The initial privileges of everyone and of the owner, by the letter of the kind of object. */
+    private static final Map<String, String> DEFAULTS = Map.ofEntries(
+            Map.entry("c", "/"),
+            Map.entry("r", "/arwdDxtm"),
+            Map.entry("s", "/rwU"),
+            Map.entry("d", "Tc/CTc"),
+            Map.entry("f", "X/X"),
+            Map.entry("l", "U/U"),
+            Map.entry("L", "/rw"),
+            Map.entry("n", "/UC"),
+            Map.entry("p", "/sA"),
+            Map.entry("t", "/C"),
+            Map.entry("F", "/U"),
+            Map.entry("S", "/U"),
+            Map.entry("T", "U/U"));
 
     @Override
     public void declare(Declarations d) {
@@ -58,12 +80,88 @@ final class PrivilegeFunctions implements FunctionLibrary {
                 signatures("has_function_privilege", "text, oid"),
                 "The same for a function. Every user may call the built-in ones.",
                 PrivilegeFunctions::onRoutine);
+        lookup(
+                d,
+                signatures("has_column_privilege", "text, smallint").replace("T, ", "relation regclass, T, "),
+                "The same for a column, which has the privileges of its table.",
+                PrivilegeFunctions::onColumn);
+        d.scalar(
+                        "acldefault(kind \"char\", owner oid) -> aclitem[]",
+                        "The privileges of a new object.",
+                        PrivilegeFunctions::defaults)
+                .stable();
+        d.setReturning(
+                        "aclexplode(aclitem[]) -> table(grantor oid, grantee oid, privilege_type text, is_grantable boolean)",
+                        "One row for each privilege in a list.",
+                        a -> SqlType.elements(a.value(0)).stream()
+                                .flatMap(item -> explode(a, String.valueOf(item)))
+                                .iterator())
+                .stable();
         d.scalar(signatures("has_type_privilege", "text, oid"), "True: every user may use types.", a -> true);
         d.scalar(
                         signatures("pg_has_role", "text, oid"),
                         "Whether a user is the role itself or an administrator.",
                         a -> user(a).isAdministrator() || Objects.equals(userId(a, object(a)), user(a).userId()))
                 .stable();
+    }
+
+    private static List<String> defaults(Arguments a) {
+        String[] letters =
+                DEFAULTS.get(a.text(0)) == null ? null : DEFAULTS.get(a.text(0)).split("/", -1);
+        if (letters == null) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized object type abbreviation: " + a.text(0));
+        }
+        UserDef user = objects(a).user(a.integer(1));
+        String owner = user == null ? Long.toString(a.integer(1)) : objects(a).aclName(user.id());
+        return Stream.of("=" + letters[0], owner + "=" + letters[1])
+                .filter(item -> !item.endsWith("="))
+                .map(item -> item + "/" + owner)
+                .toList();
+    }
+
+    private static Stream<@Nullable Object[]> explode(Arguments a, String item) {
+        Matcher parts = ACL_ITEM.matcher(item);
+        if (!parts.matches()) {
+            throw new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "invalid privilege: " + item);
+        }
+        String letters = parts.group(2);
+        return Stream.of(Privilege.values())
+                .filter(privilege -> letters.indexOf(privilege.letter()) >= 0)
+                .map(privilege -> new Object[] {
+                    roleOid(a, parts.group(3)),
+                    roleOid(a, parts.group(1)),
+                    privilege.name(),
+                    letters.contains(privilege.letter() + "*")
+                });
+    }
+
+    private static long roleOid(Arguments a, String name) {
+        return name.isEmpty()
+                ? 0
+                : new OidCasts(OidAlias.REGROLE, ObjectFunctions.names(a))
+                        .require(name.matches("\\d+|\".*") ? name : '"' + name + '"')
+                        .oid();
+    }
+
+    private static Optional<Boolean> onColumn(Arguments a) {
+        Object column = object(a);
+        return ObjectFunctions.relation(a, a.count() - 3)
+                .filter(relation -> {
+                    boolean exists = IntStream.range(0, relation.columns().size())
+                            .anyMatch(
+                                    i -> column.equals(relation.columns().get(i).name())
+                                            || column.equals((long) relation.columnNumber(i)));
+                    if (!exists && column instanceof String) {
+                        throw OidCasts.undefined(ErrorCode.UNDEFINED_COLUMN, "column", column);
+                    }
+                    return exists || (Long) column < 0;
+                })
+                .map(relation -> has(
+                        a,
+                        a.count() == 3 ? SystemFunctions.services(a).authorizer() : user(a),
+                        ObjectKind.TABLE,
+                        relation.object() == null ? null : ObjectAddress.of(relation.object())));
     }
 
     private static String signatures(String names, String objectTypes) {
@@ -129,6 +227,10 @@ final class PrivilegeFunctions implements FunctionLibrary {
 
     /** Tests the listed privileges on an object, which is null for a system view. */
     private static boolean has(Arguments a, ObjectKind kind, @Nullable ObjectAddress object) {
+        return has(a, user(a), kind, object);
+    }
+
+    private static boolean has(Arguments a, Authorizer user, ObjectKind kind, @Nullable ObjectAddress object) {
         boolean result = false;
         for (String item : TextFunctions.lower(a.text(a.count() - 1)).split(",", -1)) {
             Privilege privilege = Privilege.find(item.replace(GRANT_OPTION, "").strip());
@@ -138,7 +240,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
             }
             result |= object == null
                     ? privilege == Privilege.SELECT
-                    : has(user(a), object, privilege, item.contains(GRANT_OPTION));
+                    : has(user, object, privilege, item.contains(GRANT_OPTION));
         }
         return result;
     }

@@ -110,18 +110,18 @@ final class SystemFunctions implements FunctionLibrary {
 
     private static void session(Declarations d) {
         d.scalar(
-                        "session_user() -> text",
+                        "session_user() -> name",
                         "User name, regardless of `SET ROLE`.",
                         a -> services(a).sessionUser().name())
                 .stable();
         d.scalar(
-                        "current_user current_role user() -> text",
+                        "current_user current_role user() -> name",
                         "Name of the user whose privileges apply.",
                         a -> a.context().session().user())
                 .stable();
 
         d.scalar(
-                        "current_database current_catalog() -> text",
+                        "current_database current_catalog() -> name",
                         "Catalog name.",
                         a -> a.context().session().catalog())
                 .stable();
@@ -157,9 +157,7 @@ final class SystemFunctions implements FunctionLibrary {
     }
 
     private static String typeName(SqlType type) {
-        return type.baseType().equals(SqlType.OID) || type.baseType().equals(SqlType.NAME)
-                ? type.toString()
-                : type.unconstrained().toString().replace("bpchar", "character");
+        return type.unconstrained().toString().replace("bpchar", "character");
     }
 
     private static int compare(Arguments a, int first, int second) {

@@ -1,0 +1,96 @@
+package org.tarndb.planner.catalog;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/**
+ * The declaration of a relation of {@code pg_catalog} or {@code information_schema} in {@code system-views.txt}.
+ *
+ * @param oid PostgreSQL's OID for a catalog, which clients may hard-code, and an arbitrary one for a view
+ * @param query the query that computes the rows from other relations, or null
+ */
+public record SystemRelation(
+        long oid,
+        String name,
+        List<Column> columns,
+        @Nullable String query) {
+    /** The first OID that PostgreSQL does not assign permanently. */
+    static final long FIRST_VIEW_OID = 12001;
+
+    private static final Map<String, SystemRelation> ALL = load();
+
+    /** @param constant the value unless it is computed */
+    public record Column(
+            String name, SqlType type, @Nullable Object constant) {}
+
+    public static Collection<SystemRelation> all() {
+        return ALL.values();
+    }
+
+    public static @Nullable SystemRelation find(String name) {
+        return ALL.get(name);
+    }
+
+    private static Map<String, SystemRelation> load() {
+        String text;
+        try (InputStream in = Objects.requireNonNull(SystemRelation.class.getResourceAsStream("system-views.txt"))) {
+            text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Map<String, String[]> entries = new LinkedHashMap<>();
+        text.replace("\r", "")
+                .replace("\n    ", " ")
+                .lines()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(line -> line.split(": | AS ", 3))
+                .forEach(parts -> entries.put(parts[0], parts));
+        Map<String, SqlType> types = new HashMap<>();
+        Map<String, SystemRelation> relations = new LinkedHashMap<>();
+        for (String[] parts : entries.values()) {
+            String[] head = parts[0].split(" ", -1);
+            String list = parts[1].startsWith("LIKE ")
+                    ? Objects.requireNonNull(entries.get(parts[1].substring("LIKE ".length())))[1]
+                    : parts[1];
+            relations.put(
+                    head[0],
+                    new SystemRelation(
+                            head.length > 1 ? Long.parseLong(head[1]) : FIRST_VIEW_OID + relations.size(),
+                            head[0],
+                            Stream.of(list.split(",", -1))
+                                    .map(column -> column(column.strip(), types))
+                                    .toList(),
+                            parts.length < 3
+                                    ? null
+                                    : parts[2].replace("FROM pg_", "FROM pg_catalog.pg_")
+                                            .replace("JOIN pg_", "JOIN pg_catalog.pg_")));
+        }
+        return Collections.unmodifiableMap(relations);
+    }
+
+    private static Column column(String declaration, Map<String, SqlType> types) {
+        String[] sides = declaration.split("=", 2);
+        String[] words = sides[0].split(" ", 2);
+        SqlType type = types.computeIfAbsent(words[1], BuiltinTypes::parse);
+        Object constant = sides.length == 1
+                ? null
+                : type.kind() == TypeKind.OID_ALIAS ? NamedOid.NONE : type.parse(sides[1], ZoneOffset.UTC);
+        return new Column(words[0], type, constant);
+    }
+}

@@ -1,0 +1,156 @@
+package org.tarndb.planner.deparse;
+
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.query.PlanContext;
+import org.tarndb.planner.analyzer.query.QueryCompilation;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.catalog.Definitions;
+import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.function.AvailableExtension;
+import org.tarndb.planner.function.Variables;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/**
+ * The printer of stored SQL in PostgreSQL's form. It analyzes the text again to learn the types and the implicit casts.
+ *
+ * @param names the names under the reader's search path
+ * @param zone the time zone in which constants are printed
+ * @param sources supplies the system views that a query may read
+ */
+public record Deparser(PgNames names, ZoneId zone, Supplier<PlanContext> sources) implements Definitions {
+    private static final Pattern SMALL_NUMBER = Pattern.compile("\\d{1,9}");
+
+    @Override
+    public String expression(String sql, @Nullable SchemaObject owner, @Nullable ColumnDef target, boolean pretty) {
+        if (SMALL_NUMBER.matcher(sql).matches()) {
+            return sql;
+        }
+        Expression node = new SqlParser().parseExpression(sql);
+        BindContext context = context(owner);
+        ExpressionBinder binder = new ExpressionBinder(context, scopeOf(owner), "a stored expression");
+        context.inStoredSql(() -> target == null ? binder.bindOperand(node) : binder.bindAssigned(node, target));
+        Output out = new Output(pretty, true);
+        ExpressionDeparser expressions = new QueryDeparser(this, context, out, owner).expressions;
+return tryPrint(() -> context.inStoredSql(() -> out.add(expressions.assigned(node, target)))) ? out.toString() : "(" + sql + ")";
+    }
+
+    @Override
+    public String query(SchemaObject view, boolean pretty) {
+        StoredSql stored = Objects.requireNonNull(view.query());
+        Query query = (Query) new SqlParser().parse(stored.text());
+        BindContext context = context(view);
+        Output out = new Output(pretty, true);
+        List<String> labels = view.columns().stream().map(ColumnDef::name).toList();
+        boolean printed = tryPrint(() -> context.inStoredSql(stored, () -> {
+            new QueryCompilation(context, sources.get()).analyze(query);
+            new QueryDeparser(this, context, out, view).query(query, labels, List.of(), true);
+            return out;
+        }));
+        return (printed ? out : " " + stored.text()) + ";";
+    }
+
+    /** Leaves a statement other than a query as it is stored. */
+    @Override
+    public String body(RoutineDef routine) {
+        BindContext context = context(routine);
+        List<ColumnDef> inputs =
+                routine.inputs().stream().map(RoutineDef.Parameter::value).toList();
+        Variables arguments = Variables.ofArguments(routine.name().name(), inputs);
+        boolean atomic = routine.form() == RoutineDef.Form.ATOMIC;
+        Output out = new Output(false, atomic);
+        out.add(atomic ? "BEGIN ATOMIC\n" : "RETURN ");
+        for (ScriptStatement statement : ScriptSplitter.split(routine.body().text())) {
+            if (!(new SqlParser().parse(statement.text()) instanceof Query query)) {
+                out.add(" " + statement.text() + ";\n");
+                continue;
+            }
+            boolean printed = tryPrint(() -> context.inStoredSql(
+                    routine.body(),
+                    () -> context.withVariables(arguments, () -> {
+                        new QueryCompilation(context, sources.get()).analyze(query);
+                        new QueryDeparser(this, context, out, routine).statement(query, atomic);
+                        return out.add(atomic ? ";\n" : "");
+                    })));
+            if (!printed) {
+                return Definitions.STORED.body(routine);
+            }
+        }
+        return out + (atomic ? "END" : "");
+    }
+
+    /** Returns false for SQL that is shown as it is stored: SQL/JSON syntax, and queries that read other versions. */
+    private static boolean tryPrint(Runnable printer) {
+        try {
+            printer.run();
+            return true;
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FEATURE_NOT_SUPPORTED) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    @Override
+    public String operatorClass(String name) {
+        return names.objects().catalog().extensions().stream()
+                        .filter(extension -> AvailableExtension.of(extension).operatorClasses().stream()
+                                .anyMatch(found -> found.name().equals(name)))
+                        .map(extension -> names.prefix(extension.name().schema()))
+                        .findFirst()
+                        .orElse("")
+                + Identifiers.quote(name);
+    }
+
+    private BindContext context(@Nullable SchemaObject owner) {
+        SearchPath path = SearchPath.of(Catalog.DEFAULT_SCHEMA);
+        if (owner != null && owner.name().isTemporary()) {
+            path = path.withTemporarySchema(owner.name().schema());
+        }
+        return BindContext.of(names.objects().catalog(), path).withoutInlining().withBindings();
+    }
+
+    /** Returns the columns of a relation, which a trigger's condition qualifies with OLD or NEW. */
+    private static RowScope scopeOf(@Nullable SchemaObject owner) {
+        RowScope scope = new RowScope();
+        if (owner instanceof DomainDef domain) {
+            return RowScope.of(domain.asTable(), null);
+        }
+        if (owner == null || !owner.hasRowType()) {
+            return scope;
+        }
+        List<ResultColumn> columns = owner.columns().stream()
+                .map(column -> ResultColumn.of(column.name(), column.type()).withDomain(column.domain()))
+                .toList();
+        for (String name : List.of("\0row", "old", "new")) {
+            List<OutputColumn> values = OutputColumn.references(columns, scope.width());
+            scope.add(
+                    new RowScope.Relation(name, null, null, null, values, List.of(), owner::rowType),
+                    scope.width() > 0);
+        }
+        return scope;
+    }
+}

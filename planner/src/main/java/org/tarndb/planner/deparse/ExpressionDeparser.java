@@ -1,0 +1,1051 @@
+package org.tarndb.planner.deparse;
+
+import static org.tarndb.parser.Identifiers.quote;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ArrayComparison;
+import org.tarndb.parser.ast.expression.ArrayConstructor;
+import org.tarndb.parser.ast.expression.ArraySubquery;
+import org.tarndb.parser.ast.expression.Between;
+import org.tarndb.parser.ast.expression.BinaryExpression;
+import org.tarndb.parser.ast.expression.CaseExpression;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Collate;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.Comparison;
+import org.tarndb.parser.ast.expression.DefaultValue;
+import org.tarndb.parser.ast.expression.Exists;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.ExpressionVisitor;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.InList;
+import org.tarndb.parser.ast.expression.InQuery;
+import org.tarndb.parser.ast.expression.IsDistinctFrom;
+import org.tarndb.parser.ast.expression.IsNull;
+import org.tarndb.parser.ast.expression.IsTruth;
+import org.tarndb.parser.ast.expression.Like;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.LogicalExpression;
+import org.tarndb.parser.ast.expression.NamedArgument;
+import org.tarndb.parser.ast.expression.Not;
+import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.expression.QuantifiedComparison;
+import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.expression.ScalarSubquery;
+import org.tarndb.parser.ast.expression.Slice;
+import org.tarndb.parser.ast.expression.SpecialValue;
+import org.tarndb.parser.ast.expression.Subscript;
+import org.tarndb.parser.ast.expression.UnaryExpression;
+import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.ast.expression.Window;
+import org.tarndb.parser.ast.expression.WindowFrame;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.SortItem;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.Bindings;
+import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.catalog.PgType;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.function.Coercions;
+import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ExtensionDef;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ExtensionType;
+import org.tarndb.storage.type.OidAlias;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
+
+/**
+ * The printer of expressions. It converts each node to the operation that PostgreSQL would store: IN becomes a comparison
+ * with an array, BETWEEN becomes two comparisons, and operands get casts to the types of PostgreSQL's operators.
+ */
+final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.Term> {
+    private static final ColumnDef BOOLEAN = of(SqlType.BOOLEAN);
+    private static final ColumnDef TEXT = of(SqlType.TEXT);
+    private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
+
+    /** The classes of operations that decide where parentheses go. */
+    enum Form {
+        CONSTANT,
+        CALL,
+        SIMPLE,
+        ADDITIVE,
+        MULTIPLICATIVE,
+        /** Another operator, a test or a subquery. */
+        PREDICATE,
+        AND,
+        OR,
+        NOT,
+        OTHER
+    }
+
+    /**
+     * An operation. It is printed later than it is built, because indentation depends on the place.
+     *
+     * @param literal the text of a constant, or null
+     */
+    record Term(Form form, ColumnDef type, @Nullable String literal, Runnable printer) {
+        SqlType base() {
+            return type.type();
+        }
+
+        boolean isUnknown() {
+            return base().kind() == TypeKind.UNKNOWN;
+        }
+    }
+
+    private final Deparser deparser;
+    private final PgNames names;
+    private final BindContext context;
+    private final Bindings bindings;
+    private final Output out;
+    private final QueryDeparser queries;
+
+    ExpressionDeparser(Deparser deparser, BindContext context, Output out, QueryDeparser queries) {
+        this.deparser = deparser;
+        this.names = deparser.names();
+        this.context = context;
+        this.bindings = Objects.requireNonNull(context.bindings());
+        this.out = out;
+        this.queries = queries;
+    }
+
+    static ColumnDef of(SqlType type) {
+        return new ColumnDef("", type, true, null);
+    }
+
+    /** Returns the printer of a value whose conversion to the target is not shown, except for an untyped literal. */
+    Runnable assigned(Expression node, @Nullable ColumnDef target) {
+        Term term = term(node);
+        return term.isUnknown() && term.form == Form.CONSTANT
+                ? constant(term.literal, target == null ? SqlType.TEXT : literalType(target.type())).printer
+                : term.printer;
+    }
+
+    /** Returns the printer of an item of a select list, in which a whole row needs a cast to remain one value. */
+    Runnable selected(Expression node, @Nullable ColumnDef target) {
+        Runnable printer = assigned(node, target);
+        boolean wholeRow = node instanceof WholeRow
+                || (node instanceof ColumnReference column
+                        && queries.column(column.name(), false).endsWith("*"));
+        return wholeRow ? () -> out.add(printer).add("::" + typeName(typeOf(node))) : printer;
+    }
+
+    /** Prints a key of ORDER BY, GROUP BY or PARTITION BY. */
+    void key(Expression node) {
+        key(node, term(node));
+    }
+
+    private void key(Expression node, Term term) {
+        if (term.form == Form.CONSTANT && !term.isUnknown()) {
+            out.add(constantText(term.literal, term.base()) + "::" + typeName(term.type));
+        } else if ((node instanceof ColumnReference && term.type.equals(typeOf(node)))
+                || term.form == Form.CONSTANT
+                || !(out.pretty || term.form == Form.CALL)) {
+            out.add(resolve(term).printer);
+        } else {
+            out.add("(").add(term.printer).add(")");
+        }
+    }
+
+    void direction(SortItem item) {
+        SortItem.NullOrder unusual = item.descending() ? SortItem.NullOrder.LAST : SortItem.NullOrder.FIRST;
+        out.add(item.descending() ? " DESC" : "").add(item.nullOrder() == unusual ? " NULLS " + unusual : "");
+    }
+
+    private void orderBy(String keywords, List<SortItem> items) {
+        out.add(items.isEmpty() ? "" : keywords).list(items, ", ", item -> {
+            key(item.expression());
+            direction(item);
+        });
+    }
+
+    void window(Window.WindowSpecification window) {
+        List<Runnable> parts = new ArrayList<>();
+        if (window.base() != null) {
+            parts.add(() -> out.add(quote(Objects.requireNonNull(window.base()).text())));
+        }
+        if (!window.partitionBy().isEmpty()) {
+            parts.add(() -> out.add("PARTITION BY ").list(window.partitionBy(), ", ", this::key));
+        }
+        if (!window.orderBy().isEmpty()) {
+            parts.add(() -> orderBy("ORDER BY ", window.orderBy()));
+        }
+        WindowFrame frame = window.frame();
+        if (frame != null) {
+            List<WindowFrame.FrameBound> bounds = Stream.concat(
+                            Stream.of(frame.start()), Stream.ofNullable(frame.end()))
+                    .toList();
+            parts.add(() -> out.add(frame.unit() + (bounds.size() > 1 ? " BETWEEN " : " "))
+                    .list(bounds, " AND ", bound -> {
+                        if (bound.offset() != null) {
+                            out.add(resolve(term(bound.offset())).printer).add(" ");
+                        }
+                        out.add(words(bound.kind()));
+                    })
+                    .add(
+                            frame.exclusion() == WindowFrame.Exclusion.NO_OTHERS
+                                    ? ""
+                                    : " EXCLUDE " + words(frame.exclusion())));
+        }
+        out.add("(").list(parts, " ", Runnable::run).add(")");
+    }
+
+    private static String words(Enum<?> constant) {
+        return constant.name().replace('_', ' ');
+    }
+
+    // Types and casts
+
+    private Term term(Expression node) {
+        return node.accept(this);
+    }
+
+    private List<Term> terms(List<Expression> nodes) {
+        return nodes.stream().map(this::term).toList();
+    }
+
+    private ColumnDef typeOf(Expression node) {
+        Expr bound = bindings.expressions().get(node);
+        return of(bound == null ? SqlType.UNKNOWN : bound.type())
+                .withDomain(context.domains().of(node));
+    }
+
+    private Term make(Form form, Expression node, Runnable printer) {
+        return new Term(form, typeOf(node), null, printer);
+    }
+
+    private static Term test(Form form, Runnable printer) {
+        return new Term(form, BOOLEAN, null, printer);
+    }
+
+    private static long modifier(ColumnDef type) {
+        return type.domain() == null ? TypeOids.modifier(type.type()) : -1;
+    }
+
+    String typeName(ColumnDef type) {
+        return names.printType(Objects.requireNonNull(names.objects().type(type.typeOid())), modifier(type));
+    }
+
+    /** Returns the type of a literal that is converted to a type. Only an interval is read with its modifiers. */
+    private static SqlType literalType(SqlType type) {
+        return type.kind() == TypeKind.INTERVAL ? type : type.unconstrained();
+    }
+
+    private Term constant(@Nullable String text, SqlType type) {
+        return new Term(Form.CONSTANT, of(type), text, () -> {
+            String sql = constantText(text, type);
+            boolean implied = type.kind() == TypeKind.UNKNOWN || (text != null && !sql.startsWith("'"));
+            out.add(sql + (implied ? "" : "::" + typeName(of(type))));
+        });
+    }
+
+    private String constantText(@Nullable String text, SqlType type) {
+        if (text == null) {
+            return "NULL";
+        }
+        if (type.equals(OidAlias.REGCLASS.type())) {
+            PgRelation relation = text.matches("\\d+")
+                    ? null
+                    : new PgNames(names.objects(), context.names().path()).findRelation(text);
+            return SqlPrinter.quoteLiteral(relation == null ? text : names.printRelation(relation.name()));
+        }
+        if (type.equals(OidAlias.REGTYPE.type())) {
+            PgType named = new PgNames(names.objects(), context.names().path()).findType(text);
+            return SqlPrinter.quoteLiteral(named == null ? text : names.printType(named, null));
+        }
+        if (type.isPseudoType()) {
+            return SqlPrinter.quoteLiteral(text);
+        }
+        Object value = type.parse(text, deparser.zone());
+        String printed = value instanceof Boolean ? value.toString() : type.format(value, deparser.zone());
+        boolean bare = switch (type.kind()) {
+            case BOOLEAN -> true;
+            case INTEGER -> !printed.startsWith("-");
+            case DECIMAL -> printed.matches("\\d+\\.\\d+");
+            default -> false;
+        };
+        return bare ? printed : SqlPrinter.quoteLiteral(printed);
+    }
+
+    /** Gives an untyped literal the type that the analyzer chose for it. */
+    private Term resolve(Term term) {
+        SqlType type = term.literal == null ? null : context.coercer().typeOf(term.literal);
+        return term.isUnknown() ? convert(term, type == null ? SqlType.TEXT : type) : term;
+    }
+
+    /** Adds an implicit cast, which ignores modifiers. */
+    private Term convert(Term term, SqlType type) {
+        return convert(term, of(type.unconstrained()));
+    }
+
+    private Term convert(Term term, ColumnDef type) {
+        if (term.isUnknown()) {
+            if (term.form != Form.CONSTANT) {
+                return term;
+            }
+            Term typed = constant(term.literal, literalType(type.type()));
+            return type.domain() == null ? typed : cast(typed, type);
+        }
+        return term.type.typeOid() == type.typeOid()
+                        || type.type().kind() == TypeKind.UNKNOWN
+                        || (type.type().kind() == TypeKind.ROW && type.type().isPseudoType())
+                ? term
+                : cast(term, type);
+    }
+
+    private Term cast(Term operand, ColumnDef type) {
+        if (operand.form == Form.CONSTANT && operand.type.typeOid() == type.typeOid() && modifier(operand.type) < 0) {
+            return new Term(
+                    Form.CALL,
+                    type,
+                    null,
+                    () -> out.add(constantText(operand.literal, operand.base()) + "::" + typeName(type)));
+        }
+        // A cast that calls no function is as simple as its operand.
+        boolean relabels = type.domain() != null
+                || (modifier(type) < 0
+                        && operand.type.domain() != null
+                        && operand.base().kind() == type.type().kind())
+                || (type.type().kind() == TypeKind.ARRAY)
+                || (modifier(type) < 0 && !isConvertedByFunction(operand.base(), type.type()));
+        Form form = !relabels ? Form.CALL : isSimple(operand, Form.OTHER, false) ? Form.SIMPLE : Form.OTHER;
+        return new Term(form, type, null, () -> {
+            out.strict("(");
+            operand(operand, Form.OTHER, false);
+            out.strict(")").add("::" + typeName(type));
+        });
+    }
+
+    private static boolean isConvertedByFunction(SqlType from, SqlType to) {
+        return (!from.kind().isCharacter() && !to.kind().isCharacter())
+                || (to.kind().isCharacter()
+                        && (from.kind() == TypeKind.CHAR
+                                || from.kind() == TypeKind.BOOLEAN
+                                || from.equals(SqlType.NAME)));
+    }
+
+    /** Converts alternatives to their common type, which is a domain only if all of them have it. */
+    private List<Term> unify(List<Term> terms) {
+        if (terms.stream()
+                .allMatch(term -> term.type.domain() != null
+                        && term.type.typeOid() == terms.get(0).type.typeOid())) {
+            return terms;
+        }
+        SqlType common =
+                Coercions.commonType("CASE", terms.stream().map(Term::base).toList());
+        return terms.stream().map(term -> convert(term, common)).toList();
+    }
+
+    /** Converts arguments to the parameter types of a built-in function or operator. */
+    private List<Term> arguments(String name, List<Term> terms) {
+        return arguments(context.resolve(name, placeholders(terms)), terms);
+    }
+
+    private static List<Expr> placeholders(List<Term> terms) {
+        return terms.stream()
+                .<Expr>map(term -> new ColumnRef(0, term.base(), true))
+                .toList();
+    }
+
+    /** Returns an operator, with the schema of its extension unless that is in the search path. */
+    private String operatorName(String symbol, List<Term> operands) {
+        String extension = operands.get(0).base() instanceof ExtensionType type && COMPARISONS.contains(symbol)
+                ? type.name().extension()
+                : COMPARISONS.contains(symbol)
+                                || names.objects().catalog().extensions().isEmpty()
+                        ? null
+                        : context.resolve(symbol.replace("!~~", "~~"), placeholders(operands))
+                                .definition()
+                                .extension();
+        ExtensionDef installed =
+                extension == null ? null : names.objects().catalog().extension(extension);
+        String prefix = installed == null ? "" : names.prefix(installed.name().schema());
+        return prefix.isEmpty() ? symbol : "OPERATOR(" + prefix + symbol + ")";
+    }
+
+    private List<Term> arguments(ResolvedCall call, List<Term> terms) {
+        String name = call.definition().sqlName();
+        List<Term> converted = new ArrayList<>();
+        for (Term term : terms) {
+            String declared = call.definition().parameterType(converted.size());
+            SqlType type = call.argumentTypes().get(converted.size());
+            if (declared.equals("text") || (type.kind() == TypeKind.VARCHAR && name.matches("m(in|ax)"))) {
+                converted.add(convert(term, SqlType.TEXT));
+            } else {
+                boolean accepted =
+                        declared.equals("ANY") || (declared.matches("ANY(ELEMENT|NONARRAY|ENUM)") && !term.isUnknown());
+                converted.add(accepted ? term : convert(term, type));
+            }
+        }
+        return converted;
+    }
+
+    /** Converts operands to the types of PostgreSQL's operator. Some operators take two types of one family. */
+    private List<Term> operands(String operator, Term left, Term right) {
+        SqlType a = (left.isUnknown() ? right : left).base();
+        SqlType b = (right.isUnknown() ? left : right).base();
+        boolean compares = COMPARISONS.contains(operator);
+        if ((compares || operator.matches("[-+*/]"))
+                && a.kind().isNumeric()
+                && b.kind().isNumeric()
+                && !a.equals(SqlType.OID)
+                && !b.equals(SqlType.OID)) {
+            boolean approximate = a.kind().isApproximate() || b.kind().isApproximate();
+            UnaryOperator<SqlType> promote = type -> approximate
+                    ? (type.kind().isApproximate() ? type : SqlType.DOUBLE)
+                    : a.kind().isInteger() && b.kind().isInteger() ? type : SqlType.NUMERIC;
+            return List.of(convert(left, promote.apply(a)), convert(right, promote.apply(b)));
+        }
+        if (!compares) {
+            boolean like = operator.matches("!?~~?\\*?") && (a.kind() == TypeKind.CHAR || a.equals(SqlType.NAME));
+            return like
+                    ? List.of(convert(left, a), convert(right, SqlType.TEXT))
+                    : arguments(operator.replace("!~~", "~~"), List.of(left, right));
+        }
+        if ((a.kind().isDateTime() && b.kind().isDateTime()) || a.kind() == TypeKind.ROW) {
+            return List.of(convert(left, a), convert(right, b));
+        }
+        if (a.kind() == TypeKind.OID_ALIAS || b.kind() == TypeKind.OID_ALIAS) {
+            return List.of(convert(left, SqlType.OID), convert(right, SqlType.OID));
+        }
+        if (a.kind() == TypeKind.UNKNOWN || (a.kind().isCharacter() && b.kind().isCharacter())) {
+            boolean padded = (a.kind() == TypeKind.CHAR || b.kind() == TypeKind.CHAR)
+                    && a.kind() != TypeKind.TEXT
+                    && b.kind() != TypeKind.TEXT;
+            UnaryOperator<SqlType> promote =
+                    type -> padded ? SqlType.BPCHAR : type.kind() == TypeKind.TEXT ? type : SqlType.TEXT;
+            return List.of(convert(left, promote.apply(a)), convert(right, promote.apply(b)));
+        }
+        SqlType common =
+                a.kind().isNetwork() ? SqlType.of(TypeKind.INET) : Coercions.commonType(operator, List.of(a, b));
+        return List.of(convert(left, common), convert(right, common));
+    }
+
+    // Parentheses
+
+    /** Returns whether the pretty form needs no parentheses around an operand. */
+    private static boolean isSimple(Term operand, Form parent, boolean first) {
+        boolean inLogical = parent == Form.AND || parent == Form.OR || parent == Form.NOT;
+        return switch (operand.form) {
+            case CONSTANT, CALL, SIMPLE -> true;
+            case ADDITIVE -> inLogical || (parent == Form.ADDITIVE && first);
+            case MULTIPLICATIVE -> inLogical || parent == Form.ADDITIVE || (parent == Form.MULTIPLICATIVE && first);
+            case PREDICATE -> inLogical;
+            case AND, NOT -> parent == Form.AND || parent == Form.OR;
+            case OR -> parent == Form.OR;
+            case OTHER -> false;
+        };
+    }
+
+    private void operand(Term operand, Form parent, boolean first) {
+        boolean parentheses = out.pretty && !isSimple(operand, parent, first);
+        out.add(parentheses ? "(" : "").add(operand.printer).add(parentheses ? ")" : "");
+    }
+
+    private Term operation(Form form, ColumnDef type, String prefix, List<Term> operands, String infix, String suffix) {
+        return new Term(form, type, null, () -> {
+            out.strict("(").add(prefix);
+            for (int i = 0; i < operands.size(); i++) {
+                out.add(i == 0 ? "" : infix);
+                operand(operands.get(i), form, i == 0);
+            }
+            out.add(suffix).strict(")");
+        });
+    }
+
+    private Term binary(String operator, Term left, Term right, ColumnDef type) {
+        Form form = operator.matches("[-+]")
+                ? Form.ADDITIVE
+                : operator.matches("[*/%]") ? Form.MULTIPLICATIVE : Form.PREDICATE;
+        List<Term> operands = operands(operator, left, right);
+        return operation(form, type, "", operands, " " + operatorName(operator, operands) + " ", "");
+    }
+
+    private Term logical(Form form, List<Term> operands) {
+        List<Term> conditions = operands.stream()
+                .map(term -> term.isUnknown() ? convert(term, BOOLEAN) : term)
+                .toList();
+        return form == Form.NOT
+                ? operation(form, BOOLEAN, "NOT ", conditions, "", "")
+                : operands.size() == 1
+                        ? operands.get(0)
+                        : operation(form, BOOLEAN, "", conditions, " " + form + " ", "");
+    }
+
+    private Term negate(boolean negated, Term term) {
+        return negated ? logical(Form.NOT, List.of(term)) : term;
+    }
+
+    private Output list(String prefix, List<Term> terms, String suffix) {
+        return out.add(prefix).list(terms, ", ", term -> term.printer.run()).add(suffix);
+    }
+
+    // Nodes
+
+    @Override
+    public Term visitLiteral(Literal node) {
+        if (node instanceof Literal.BooleanLiteral bool) {
+            return constant(Boolean.toString(bool.value()), SqlType.BOOLEAN);
+        }
+        if (node instanceof Literal.ExactNumber number) {
+            int bits = number.integer() ? number.value().toBigInteger().bitLength() : Long.SIZE;
+            return constant(
+                    number.value().toPlainString(),
+                    bits < Integer.SIZE ? SqlType.INTEGER : bits < Long.SIZE ? SqlType.BIGINT : SqlType.NUMERIC);
+        }
+        return constant(node instanceof Literal.StringLiteral string ? string.value() : null, SqlType.UNKNOWN);
+    }
+
+    @Override
+    public Term visitParameter(Parameter node) {
+        return make(Form.SIMPLE, node, () -> out.add(queries.parameter(node.index())));
+    }
+
+    @Override
+    public Term visitDefaultValue(DefaultValue node) {
+        return make(Form.SIMPLE, node, () -> out.add("DEFAULT"));
+    }
+
+    @Override
+    public Term visitSpecialValue(SpecialValue node) {
+        return make(Form.SIMPLE, node, () -> out.add(SqlPrinter.print(node)));
+    }
+
+    @Override
+    public Term visitColumnReference(ColumnReference node) {
+        return make(Form.SIMPLE, node, () -> out.add(queries.column(node.name(), false)));
+    }
+
+    @Override
+    public Term visitWholeRow(WholeRow node) {
+        return make(Form.SIMPLE, node, () -> out.add(queries.wholeRow(node.table())));
+    }
+
+    @Override
+    public Term visitUnaryExpression(UnaryExpression node) {
+        List<Term> operand = arguments(node.operator(), terms(List.of(node.operand())));
+        return operation(Form.PREDICATE, typeOf(node), operatorName(node.operator(), operand) + " ", operand, "", "");
+    }
+
+    @Override
+    public Term visitBinaryExpression(BinaryExpression node) {
+        return binary(node.operator(), term(node.left()), term(node.right()), typeOf(node));
+    }
+
+    @Override
+    public Term visitComparison(Comparison node) {
+        return compare(node.operator().symbol(), node.left(), node.right());
+    }
+
+    private Term compare(String operator, Expression left, Expression right) {
+        if (left instanceof RowConstructor row && right instanceof ScalarSubquery query) {
+            return withSubquery(row, operator, " " + operator + " ", query.query());
+        }
+        if (!(left instanceof RowConstructor a && right instanceof RowConstructor b)) {
+            return binary(operator, term(left), term(right), BOOLEAN);
+        }
+        List<List<Term>> pairs = IntStream.range(0, a.values().size())
+                .mapToObj(i -> operands(
+                        operator, term(a.values().get(i)), term(b.values().get(i))))
+                .toList();
+        if (operator.equals("=") || operator.equals("<>")) {
+            return logical(
+                    operator.equals("=") ? Form.AND : Form.OR,
+                    pairs.stream()
+                            .map(pair -> binary(operator, pair.get(0), pair.get(1), BOOLEAN))
+                            .toList());
+        }
+        return test(Form.OTHER, () -> {
+            list("(ROW(", pairs.stream().map(pair -> pair.get(0)).toList(), ") " + operator);
+            list(" ROW(", pairs.stream().map(pair -> pair.get(1)).toList(), "))");
+        });
+    }
+
+    @Override
+    public Term visitLogicalExpression(LogicalExpression node) {
+        Deque<Expression> operands = new ArrayDeque<>(node.operands());
+        while (operands.getFirst() instanceof LogicalExpression first && first.operator() == node.operator()) {
+            operands.removeFirst();
+            for (int i = first.operands().size() - 1; i >= 0; i--) {
+                operands.push(first.operands().get(i));
+            }
+        }
+        return logical(Form.valueOf(node.operator().name()), terms(List.copyOf(operands)));
+    }
+
+    @Override
+    public Term visitNot(Not node) {
+        return negate(true, term(node.operand()));
+    }
+
+    private Term is(Term operand, boolean negated, String value) {
+        return operation(Form.PREDICATE, BOOLEAN, "", List.of(operand), "", (negated ? " IS NOT " : " IS ") + value);
+    }
+
+    @Override
+    public Term visitIsNull(IsNull node) {
+        return is(resolve(term(node.operand())), node.negated(), "NULL");
+    }
+
+    @Override
+    public Term visitIsTruth(IsTruth node) {
+        return is(
+                convert(term(node.operand()), BOOLEAN),
+                node.negated(),
+                node.value().name());
+    }
+
+    @Override
+    public Term visitIsDistinctFrom(IsDistinctFrom node) {
+        if (node.right() instanceof Literal.NullLiteral
+                && term(node.left()).base().kind() == TypeKind.ROW) {
+            return is(term(node.left()), node.negated(), "DISTINCT FROM NULL");
+        }
+        if (node.left() instanceof Literal.NullLiteral || node.right() instanceof Literal.NullLiteral) {
+            return is(
+                    resolve(term(node.right() instanceof Literal.NullLiteral ? node.left() : node.right())),
+                    !node.negated(),
+                    "NULL");
+        }
+        List<Expression> left = node.left() instanceof RowConstructor row && node.right() instanceof RowConstructor
+                ? row.values()
+                : List.of(node.left());
+        List<Expression> right = node.left() instanceof RowConstructor && node.right() instanceof RowConstructor row
+                ? row.values()
+                : List.of(node.right());
+        return negate(
+                node.negated(),
+                logical(
+                        Form.OR,
+                        IntStream.range(0, left.size())
+                                .mapToObj(i -> operation(
+                                        Form.PREDICATE,
+                                        BOOLEAN,
+                                        "",
+                                        operands("=", term(left.get(i)), term(right.get(i))),
+                                        " IS DISTINCT FROM ",
+                                        ""))
+                                .toList()));
+    }
+
+    @Override
+    public Term visitBetween(Between node) {
+        Term forward = within(node, node.low(), node.high());
+        return node.symmetric()
+                ? logical(node.negated() ? Form.AND : Form.OR, List.of(forward, within(node, node.high(), node.low())))
+                : forward;
+    }
+
+    private Term within(Between node, Expression low, Expression high) {
+        return logical(
+                node.negated() ? Form.OR : Form.AND,
+                List.of(
+                        compare(node.negated() ? "<" : ">=", node.operand(), low),
+                        compare(node.negated() ? ">" : "<=", node.operand(), high)));
+    }
+
+    @Override
+    public Term visitLike(Like node) {
+        Term pattern = node.escape() == null
+                ? term(node.pattern())
+                : new Term(
+                        Form.CALL,
+                        TEXT,
+                        null,
+                        () -> list(
+                                "like_escape(",
+                                arguments(
+                                        "like_escape",
+                                        terms(List.of(node.pattern(), Objects.requireNonNull(node.escape())))),
+                                ")"));
+        return binary(
+                (node.negated() ? "!~~" : "~~") + (node.ignoreCase() ? "*" : ""),
+                term(node.operand()),
+                pattern,
+                BOOLEAN);
+    }
+
+    /** Collects the values that read no column in an array, and compares the others one by one. */
+    @Override
+    public Term visitInList(InList node) {
+        String operator = node.negated() ? "<>" : "=";
+        List<Expression> rest = new ArrayList<>();
+        List<Term> all = new ArrayList<>(List.of(term(node.operand())));
+        for (Expression value : node.values()) {
+            Expr bound = bindings.expressions().get(value);
+            if (bound == null || Exprs.usesColumns(bound)) {
+                rest.add(value);
+            } else {
+                all.add(term(value));
+            }
+        }
+        Term result = null;
+        if (all.size() > 2) {
+            SqlType common = Coercions.commonType(
+                            "IN", all.stream().map(Term::base).toList())
+                    .unconstrained();
+            result = withArray(
+                    all.get(0),
+                    operator,
+                    node.negated() ? "ALL" : "ANY",
+                    array(
+                            all.stream()
+                                    .skip(1)
+                                    .map(term -> convert(term, common))
+                                    .toList(),
+                            of(SqlType.array(common))));
+        }
+        for (Expression value : all.size() > 2 ? rest : node.values()) {
+            Term next = compare(operator, node.operand(), value);
+            result = result == null ? next : logical(node.negated() ? Form.AND : Form.OR, List.of(result, next));
+        }
+        return Objects.requireNonNull(result);
+    }
+
+    @Override
+    public Term visitArrayComparison(ArrayComparison node) {
+        return withArray(term(node.left()), node.operator(), node.quantifier().name(), term(node.array()));
+    }
+
+    private Term withArray(Term left, String operator, String quantifier, Term array) {
+        Term element = array.isUnknown()
+                ? constant(null, SqlType.UNKNOWN)
+                : new Term(Form.SIMPLE, of(array.base().element()), null, () -> {});
+        List<Term> pair = operands(operator, left, element);
+        return test(Form.OTHER, () -> {
+            out.strict("(");
+            operand(pair.get(0), Form.OTHER, true);
+            out.add(" " + operatorName(operator, pair) + " " + quantifier + " (");
+            operand(convert(array, SqlType.array(pair.get(1).base())), Form.OTHER, false);
+            out.add(")").strict(")");
+        });
+    }
+
+    @Override
+    public Term visitInQuery(InQuery node) {
+        return negate(node.negated(), withSubquery(node.operand(), "=", " IN ", node.query()));
+    }
+
+    @Override
+    public Term visitQuantifiedComparison(QuantifiedComparison node) {
+        String words = " " + node.operator() + " " + node.quantifier() + " ";
+        return withSubquery(node.left(), node.operator(), words.equals(" = ANY ") ? " IN " : words, node.query());
+    }
+
+    private Term withSubquery(Expression left, String operator, String words, Query query) {
+        List<Term> operands = new ArrayList<>();
+        for (Expression value : left instanceof RowConstructor row ? row.values() : List.of(left)) {
+            SqlType column = Objects.requireNonNull(bindings.columns().get(query))
+                    .get(operands.size())
+                    .expr()
+                    .type();
+            operands.add(operands(operator, term(value), new Term(Form.SIMPLE, of(column), null, () -> {}))
+                    .get(0));
+        }
+        return test(
+                Form.PREDICATE,
+                () -> list(operands.size() > 1 ? "((" : "(", operands, operands.size() > 1 ? ")" : "")
+                        .add(words)
+                        .add(() -> queries.subquery(query, false))
+                        .add(")"));
+    }
+
+    @Override
+    public Term visitExists(Exists node) {
+        return test(
+                Form.PREDICATE,
+                () -> out.add("(EXISTS ")
+                        .add(() -> queries.subquery(node.query(), false))
+                        .add(")"));
+    }
+
+    @Override
+    public Term visitScalarSubquery(ScalarSubquery node) {
+        return make(Form.PREDICATE, node, () -> queries.subquery(node.query(), false));
+    }
+
+    @Override
+    public Term visitArraySubquery(ArraySubquery node) {
+        return make(Form.PREDICATE, node, () -> out.add("ARRAY").add(() -> queries.subquery(node.query(), false)));
+    }
+
+    @Override
+    public Term visitCast(Cast node) {
+        ColumnDef type = typeOf(node);
+        if (node.operand() instanceof ArrayConstructor array && type.type().kind() == TypeKind.ARRAY) {
+            Term elements = castArray(array, type.type());
+            return type.domain() == null ? elements : cast(elements, type);
+        }
+        if (node.operand() instanceof RowConstructor row && type.type().compositeDef() != null) {
+            List<Term> fields = new ArrayList<>();
+            row.values()
+                    .forEach(value -> fields.add(explicit(
+                            term(value), ColumnDef.of(type.type().fields().get(fields.size())))));
+            return new Term(Form.SIMPLE, type, null, () -> list("ROW(", fields, ")::" + typeName(type)));
+        }
+        return explicit(term(node.operand()), type);
+    }
+
+    private Term castArray(ArrayConstructor array, SqlType type) {
+        return array(
+                array.values().stream()
+                        .map(value -> value instanceof ArrayConstructor inner
+                                ? castArray(inner, type)
+                                : explicit(
+                                        term(value),
+                                        of(term(value).base().kind() == TypeKind.ARRAY ? type : type.element())))
+                        .toList(),
+                of(type));
+    }
+
+    private Term explicit(Term operand, ColumnDef type) {
+        Term typed = operand.isUnknown() ? convert(operand, type) : operand;
+        return typed.type.typeOid() == type.typeOid() && modifier(typed.type) == modifier(type)
+                ? typed
+                : cast(typed, type);
+    }
+
+    @Override
+    public Term visitCollate(Collate node) {
+        Term operand = resolve(term(node.operand()));
+        return operation(
+                Form.OTHER,
+                operand.type,
+                "",
+                List.of(operand),
+                "",
+                node.ascii() ? " COLLATE \"C\"" : " COLLATE \"default\"");
+    }
+
+    @Override
+    public Term visitCaseExpression(CaseExpression node) {
+        List<Term> results = unify(Stream.concat(
+                        Stream.of(node.otherwise() == null ? constant(null, SqlType.UNKNOWN) : term(node.otherwise())),
+                        node.branches().stream().map(branch -> term(branch.then())))
+                .toList());
+        Term subject = node.operand() == null ? null : resolve(term(node.operand()));
+        int step = Output.STEP / 2;
+        return make(Form.SIMPLE, node, () -> {
+            out.line("CASE", 0, step, 0);
+            if (subject != null) {
+                out.add(" ").add(subject.printer);
+            }
+            for (int i = 1; i < results.size(); i++) {
+                Term when = term(node.branches().get(i - 1).when());
+                out.line("WHEN ", 0, 0, 0)
+                        .add((subject == null
+                                        ? convert(when, BOOLEAN)
+                                        : when.isUnknown()
+                                                ? operands("=", subject, when).get(1)
+                                                : when)
+                                .printer)
+                        .add(" THEN ")
+                        .add(results.get(i).printer);
+            }
+            out.line("ELSE ", 0, 0, 0).add(results.get(0).printer).line("END", -step, 0, 0);
+        });
+    }
+
+    private Term array(List<Term> elements, ColumnDef type) {
+        return new Term(
+                Form.SIMPLE,
+                type,
+                null,
+                () -> list("ARRAY[", elements, elements.isEmpty() ? "]::" + typeName(type) : "]"));
+    }
+
+    @Override
+    public Term visitArrayConstructor(ArrayConstructor node) {
+        return array(unify(terms(node.values())), typeOf(node));
+    }
+
+    @Override
+    public Term visitRowConstructor(RowConstructor node) {
+        return make(Form.SIMPLE, node, () -> list("ROW(", terms(node.values()), ")"));
+    }
+
+    @Override
+    public Term visitSubscript(Subscript node) {
+        return make(
+                Form.SIMPLE,
+                node,
+                () -> container(node.operand(), node.chained())
+                        .add("[")
+                        .add(resolve(term(node.index())).printer)
+                        .add("]"));
+    }
+
+    @Override
+    public Term visitSlice(Slice node) {
+        return make(
+                Form.SIMPLE,
+                node,
+                () -> container(node.operand(), node.chained())
+                        .add("[")
+                        .list(
+                                Arrays.asList(node.lower(), node.upper()),
+                                ":",
+                                bound -> Stream.ofNullable(bound)
+                                        .forEach(value -> out.add(resolve(term(value)).printer)))
+                        .add("]"));
+    }
+
+    private Output container(Expression node, boolean chained) {
+        boolean bare = chained || node instanceof ColumnReference || node instanceof FieldSelection;
+        return out.add(bare ? "" : "(").add(term(node).printer).add(bare ? "" : ")");
+    }
+
+    @Override
+    public Term visitFieldSelection(FieldSelection node) {
+        boolean bare = node.operand() instanceof Subscript || node.operand() instanceof FieldSelection;
+        return make(
+                Form.SIMPLE,
+                node,
+                () -> out.add(bare ? "" : "(")
+                        .add(term(node.operand()).printer)
+                        .add((bare ? "." : ").")
+                                + (node.field() == null
+                                        ? "*"
+                                        : quote(node.field().text()))));
+    }
+
+    @Override
+    public Term visitJsonExpression(JsonExpression node) {
+        throw StatementErrors.unsupported("printing SQL/JSON syntax", node);
+    }
+
+    @Override
+    public Term visitNamedArgument(NamedArgument node) {
+        return term(node.value());
+    }
+
+    @Override
+    public Term visitFunctionCall(FunctionCall node) {
+        String name = node.name().last().text();
+        RoutineDef routine = context.coercer().routineOf(node.name());
+        List<Term> given = terms(node.arguments());
+        if (routine == null && name.matches("coalesce|greatest|least|nullif|grouping")) {
+            List<Term> operands = name.equals("nullif")
+                    ? operands("=", given.get(0), given.get(1))
+                    : name.equals("grouping") ? given : unify(given);
+            return make(Form.SIMPLE, node, () -> list(name.toUpperCase(Locale.ROOT) + "(", operands, ")"));
+        }
+        List<Term> arguments = routine == null
+                ? builtInArguments(node, given)
+                : given.stream().map(this::resolve).toList();
+        // Keyword syntax does not show implicit casts.
+        List<Term> shown = IntStream.range(0, given.size())
+                .mapToObj(i -> (given.get(i).isUnknown() ? arguments : given).get(i))
+                .toList();
+        if (routine == null && name.equals("extract") && given.get(0).literal != null) {
+            return make(
+                    Form.CALL,
+                    node,
+                    () -> list("EXTRACT(" + given.get(0).literal + " FROM ", shown.subList(1, 2), ")"));
+        }
+        String syntax =
+                name.equals("position") && !node.name().last().quoted() ? "POSITION((1) IN (0))" : node.syntax();
+        if (routine == null && syntax != null) {
+            return make(
+                    Form.CALL,
+                    node,
+                    () -> syntax.chars().forEach(c -> {
+                        if (!Character.isDigit(c)) {
+                            out.add(Character.toString(c));
+                        } else if (name.equals("timezone")) {
+                            operand(shown.get(c - '0'), Form.OTHER, false);
+                        } else {
+                            out.add(shown.get(c - '0').printer);
+                        }
+                    }));
+        }
+        return make(Form.CALL, node, () -> {
+            QualifiedName schema = node.name().qualifier();
+            out.add(
+                    routine != null && !names.isVisible(routine)
+                            ? PgNames.qualified(routine.name())
+                            : (routine != null || schema == null
+                                            ? ""
+                                            : names.prefix(schema.last().text()))
+                                    + quote(name));
+            out.add(node.distinct() ? "(DISTINCT " : node.star() ? "(*" : "(");
+            for (int i = 0; i < arguments.size(); i++) {
+                out.add(i == 0 ? "" : ", ");
+                if (node.arguments().get(i) instanceof NamedArgument named) {
+                    out.add((named.variadic() ? "VARIADIC " : "")
+                            + (named.name() == null ? "" : quote(named.name().text()) + " => "));
+                }
+                out.add(arguments.get(i).printer);
+            }
+            out.add(node.orderBy().isEmpty() ? "" : " ORDER BY ").list(node.orderBy(), ", ", item -> {
+                // A key that is also an argument has the argument's cast.
+                int position = node.arguments().stream()
+                        .map(SqlPrinter::print)
+                        .toList()
+                        .indexOf(SqlPrinter.print(item.expression()));
+                key(
+                        item.expression(),
+                        position >= 0 && given.get(position).base().kind() == TypeKind.VARCHAR
+                                ? arguments.get(position)
+                                : term(item.expression()));
+                direction(item);
+            });
+            orderBy(") WITHIN GROUP (ORDER BY ", node.withinGroup());
+            if (node.filter() != null) {
+                out.add(") FILTER (WHERE ").add(assigned(node.filter(), BOOLEAN));
+            }
+            out.add(node.nullTreatment() == FunctionCall.NullTreatment.IGNORE ? ") IGNORE NULLS" : ")");
+            if (node.over() instanceof Window.WindowName window) {
+                out.add(" OVER " + quote(window.name().text()));
+            } else if (node.over() instanceof Window.WindowSpecification window) {
+                out.add(" OVER ");
+                window(window);
+            }
+        });
+    }
+
+    private List<Term> builtInArguments(FunctionCall node, List<Term> given) {
+        String name = node.name().last().text();
+        if (name.matches("(next|curr|set)val")) {
+            List<Term> converted = new ArrayList<>(arguments(name, given));
+            converted.set(0, convert(given.get(0), OidAlias.REGCLASS.type()));
+            return converted;
+        }
+        List<String> labels = node.arguments().stream()
+                .flatMap(argument ->
+                        argument instanceof NamedArgument named ? Stream.ofNullable(named.name()) : Stream.empty())
+                .map(Identifier::text)
+                .toList();
+        try {
+            List<Term> all = Stream.concat(
+                            given.stream(), node.withinGroup().stream().map(key -> term(key.expression())))
+                    .toList();
+            return arguments(context.resolve(node.name(), placeholders(all), labels), all)
+                    .subList(0, given.size());
+        } catch (TarnException e) {
+            return given.stream().map(this::resolve).toList(); // The analyzer has a rule of its own for this call.
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package org.tarndb.storage.type;
+
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** A type of PostgreSQL's system columns and catalogs. Each value is its text form. */
+public final class SystemType extends TextType {
+    private static final int OFFSET_BITS = 16;
+    private static final String NUMBER = "0|[1-9]\\d{0,9}";
+
+    /** A row address. Tarn's is the row key as a number, which may exceed PostgreSQL's 48 bits. */
+    public static final SystemType TID = new SystemType(0, "tid", 27, 1010, 6, "\\( *\\d{1,20000}, *\\d{1,5}\\)");
+
+    public static final SystemType XID = new SystemType(1, "xid", 28, 1011, 4, NUMBER);
+    public static final SystemType CID = new SystemType(2, "cid", 29, 1012, 4, NUMBER);
+    public static final SystemType ACLITEM = new SystemType(3, "aclitem", 1033, 1034, 16, ".*=[a-zA-Z*]*/.+");
+    public static final SystemType NODE_TREE = new SystemType(4, "pg_node_tree", 194, 0, -1, "(?!)");
+    public static final SystemType LSN = new SystemType(5, "pg_lsn", 3220, 3221, 8, "(?!)");
+
+    /** The types by their scale, which files store. */
+    static final List<SystemType> ALL = List.of(TID, XID, CID, ACLITEM, NODE_TREE, LSN);
+
+    private final String name;
+    private final String syntax;
+    final int oid;
+    final int arrayOid;
+    final int length;
+
+    private SystemType(int code, String name, int oid, int arrayOid, int length, String syntax) {
+        super(TypeKind.SYSTEM, code);
+        this.name = name;
+        this.oid = oid;
+        this.arrayOid = arrayOid;
+        this.length = length;
+        this.syntax = syntax;
+    }
+
+    @Override
+    public SqlType unconstrained() {
+        return this;
+    }
+
+    @Override
+    Object input(String text, ZoneId zone) {
+        if (equals(NODE_TREE) || equals(LSN)) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot accept a value of type " + name);
+        }
+        if (!Pattern.matches(syntax, text) || (equals(TID) && part(text, 1).bitLength() > OFFSET_BITS)) {
+            throw invalidInput(text);
+        }
+        return equals(TID) ? "(" + part(text, 0) + "," + part(text, 1) + ")" : text;
+    }
+
+    private static BigInteger part(String address, int index) {
+        return new BigInteger(
+                address.substring(1, address.length() - 1).split(",", -1)[index].strip());
+    }
+
+    @Override
+    boolean canConvert(SqlType from) {
+        return equals(from) || (equals(TID) && from.kind() == TypeKind.BYTEA);
+    }
+
+    /** Converts a row key to an address. A leading 1 keeps keys of different lengths apart. */
+    @Override
+    Object convert(Object value, SqlType from, ZoneId zone) {
+        if (!(value instanceof byte[] key)) {
+            return value;
+        }
+        BigInteger number = new BigInteger(1, key).setBit(key.length * Byte.SIZE);
+        return "(" + number.shiftRight(OFFSET_BITS) + "," + (int) (char) number.intValue() + ")";
+    }
+
+    @Override
+    boolean includes(SqlType other) {
+        return equals(other);
+    }
+
+    @Override
+    public int compare(Object left, Object right) {
+        String a = (String) left;
+        String b = (String) right;
+        if (!equals(TID)) {
+            return super.compare(a, b);
+        }
+        int comma = a.indexOf(',');
+        int order = Integer.compare(comma, b.indexOf(','));
+        order = order != 0 ? order : a.substring(0, comma).compareTo(b.substring(0, comma));
+        return order != 0
+                ? order
+                : Comparator.comparingInt(String::length)
+                        .thenComparing(Comparator.naturalOrder())
+                        .compare(a, b);
+    }
+
+    /** Prefixes each number of an address with its length. */
+    @Override
+    public byte[] encodeKey(Object value) {
+        String text = (String) value;
+        return encode(
+                equals(TID)
+                        ? String.format(
+                                Locale.ROOT, "%05d%s%05d", text.indexOf(','), text.split(",", -1)[0], part(text, 1))
+                        : text);
+    }
+
+    @Override
+    public Object decodeKey(byte[] key) {
+        String text = (String) super.decodeKey(key);
+        int end = text.length() - 5;
+        return equals(TID) ? text.substring(5, end) + "," + Integer.parseInt(text.substring(end)) + ")" : text;
+    }
+
+    @Override
+    public byte[] send(Object value) {
+        if (equals(XID) || equals(CID)) {
+            return ByteBuffer.allocate(length)
+                    .putInt((int) Long.parseLong((String) value))
+                    .array();
+        }
+        return equals(NODE_TREE) ? encode(value) : super.send(value);
+    }
+
+    @Override
+    public String shortName() {
+        return name;
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}
