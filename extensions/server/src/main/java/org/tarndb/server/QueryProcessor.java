@@ -1,5 +1,6 @@
 package org.tarndb.server;
 
+import org.tarndb.parser.ast.Position;
 import static org.tarndb.server.protocol.MessageReader.violation;
 
 import java.io.IOException;

@@ -211,7 +211,7 @@ final class JsonBuilder {
                         List.of(),
                         builders.expressions.optional(context.filter),
                         FunctionCall.NullTreatment.UNSPECIFIED,
-                        context.window() == null ? null : builders.calls.window(context.window()),
+                        context.window() == null ? null : builders.calls.window(context.window()), null,
                         name.position()),
                 name.position());
     }

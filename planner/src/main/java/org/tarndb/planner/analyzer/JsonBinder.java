@@ -322,7 +322,7 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
                 List.of(),
                 clauses.filter(),
                 clauses.nullTreatment(),
-                clauses.over(),
+                clauses.over(), null,
                 node.position()));
     }
 

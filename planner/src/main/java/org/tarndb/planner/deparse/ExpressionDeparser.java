@@ -1,5 +1,7 @@
 package org.tarndb.planner.deparse;
 
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.parser.ast.expression.JsonExpression;
 import static org.tarndb.parser.Identifiers.quote;
 
 import java.util.ArrayDeque;

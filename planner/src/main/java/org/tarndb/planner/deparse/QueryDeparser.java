@@ -1,5 +1,6 @@
 package org.tarndb.planner.deparse;
 
+import org.tarndb.parser.ast.query.JsonTable;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.planner.deparse.Output.STEP;
 
