@@ -40,7 +40,7 @@ SELECT xmlelement(NAME a);
 --> ERROR 0A000
 EXPLAIN (FORMAT JSON) SELECT 1;
 --> ERROR 0A000
-SELECT ctid FROM t;
+SELECT xmin FROM t;
 --> ERROR 0A000
 SELECT pg_current_wal_lsn();
 --> ERROR 0A000
@@ -50,8 +50,6 @@ BEGIN READ ONLY DEFERRABLE;
 --> ERROR 0A000
 
 -- These would otherwise differ silently from PostgreSQL.
-SELECT 65::"char";
---> ERROR 0A000
 SET TIME ZONE 'Asia/Seoul';
 SELECT TIMESTAMPTZ '1960-01-01 12:00 KST';
 --> ERROR 0A000
@@ -79,7 +77,7 @@ ALTER TABLE wrapped RENAME a TO b;
 SET TIME ZONE 'Europe/Istanbul';
 SELECT to_char(TIMESTAMPTZ '2010-01-01', 'TZ');
 --> ERROR 0A000
-TABLE pg_cast;
+TABLE pg_locks;
 --> ERROR 0A000
 TABLE pg_operator;
 --> ERROR 0A000

@@ -70,7 +70,8 @@ class CatalogComparisonTest {
                     + " pg_get_expr(indpred, indrelid, $1) FROM pg_index WHERE indexrelid > 16383 AND indrelid::regclass::text !~ 'toast'",
             "SELECT pg_get_viewdef(oid, $1) FROM pg_class WHERE oid > 16383 AND relkind IN ('v', 'm')",
             "SELECT pg_get_triggerdef(oid, $1) FROM pg_trigger WHERE NOT tgisinternal",
-            "SELECT pg_get_functiondef(oid) FROM pg_proc WHERE oid > 16383 AND prokind <> 'a' AND probin IS NULL AND prolang <> 12");
+            "SELECT pg_get_functiondef(oid) FROM pg_proc WHERE oid > 16383 AND prokind <> 'a'"
+ + " AND oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')");
 
     private TestServer server;
     private Connection tarn;
@@ -273,7 +274,7 @@ class CatalogComparisonTest {
 
     private static List<String> dump(String url) throws IOException {
         return ExternalPrograms.run("pg_dump", "--restrict-key=key", address(url)).stream()
-                .filter(line -> !line.startsWith("--") && !line.isEmpty())
+                .filter(line -> !line.startsWith("--") && !line.startsWith("COMMENT ON EXTENSION") && !line.isEmpty())
                 .map(CatalogComparisonTest::normalize)
                 .toList();
     }

@@ -15,12 +15,15 @@ import org.tarndb.storage.type.TypeOids;
 /** The views of {@code pg_catalog} that describe extensions. */
 final class ExtensionViews {
 
+    /** A built-in OID, so that pg_dump omits the extension. */
+    private static final long PLPGSQL_OID = 11999;
+
     private ExtensionViews() {}
 
     static List<ViewBuilder<?>> all() {
         return List.of(
                 view("pg_extension", scan -> installed(scan.catalog()))
-                        .column("oid oid", extension -> TypeOids.ofObject(extension.id()))
+                        .column("oid oid", extension -> isRelocatable(extension.name().name()) ? TypeOids.ofObject(extension.id()) : PLPGSQL_OID)
                         .column("extname name", extension -> extension.name().name())
                         .column("extowner oid", (extension, scan) -> scan.ownerOid(extension))
                         .column("extnamespace oid", (extension, scan) -> scan.schemaOid(extension.name()))

@@ -220,6 +220,9 @@ final class PgConstraintViews {
                                     .map(oid -> new Location(PgObjects.PG_PROC_OID, oid, 0)))
                     .forEach(member -> edges.add(new Edge(member, own, Dependency.Type.EXTENSION)));
         }
+        if (object instanceof DomainDef domain && domain.value().typeOid() >= TypeOids.FIRST_USER_OID) {
+            edges.add(new Edge(own, new Location(PgObjects.PG_TYPE_OID, domain.value().typeOid(), 0), Dependency.Type.NORMAL));
+        }
         if (object.hasRowType()) {
             Location relation = new Location(PgObjects.PG_CLASS_OID, TypeOids.ofObject(object.id()), 0);
             edges.add(new Edge(own.equals(relation) ? element : relation, own, Dependency.Type.INTERNAL));
@@ -292,7 +295,7 @@ final class PgConstraintViews {
                 edges.add(new Edge(from, to, dependency.type()));
             }
         }
-        return edges;
+        return edges.stream().distinct().toList();
     }
 
     private static boolean isNotNull(Location location, PgObjects objects) {

@@ -1,0 +1,85 @@
+-- The system columns ctid and tableoid, and the types of the catalogs. Row addresses are opaque, so none is printed.
+CREATE TABLE dup (a int, b text);
+INSERT INTO dup SELECT i % 3, 'x' FROM generate_series(1, 300) i;
+--> COUNT 300
+CREATE TABLE keyed (k text PRIMARY KEY, v int NOT NULL);
+INSERT INTO keyed VALUES ('', 1), ('a', 2), ('a long key that has more than six bytes', 3);
+--> COUNT 3
+SELECT count(DISTINCT ctid), pg_typeof(min(ctid)) FROM dup;
+--> 300|tid
+DELETE FROM dup WHERE ctid IN (SELECT ctid FROM dup WHERE a = 0 LIMIT 10 FOR UPDATE SKIP LOCKED);
+--> COUNT 10
+DELETE FROM dup x USING dup y WHERE x.ctid > y.ctid AND x.a = y.a AND x.a = 1;
+--> COUNT 99
+DELETE FROM dup WHERE ctid NOT IN (SELECT min(ctid) FROM dup GROUP BY a);
+--> COUNT 188
+SELECT * FROM dup ORDER BY a;
+--> 0|x
+--> 1|x
+--> 2|x
+SELECT a FROM dup ORDER BY ctid;
+--> 1
+--> 2
+--> 0
+UPDATE keyed SET v = 9 WHERE ctid = (SELECT ctid::text FROM keyed WHERE v = 3)::tid RETURNING k;
+--> a long key that has more than six bytes
+UPDATE keyed SET v = v + 1 WHERE ctid = ANY (ARRAY(SELECT ctid FROM keyed WHERE v < 2)) RETURNING v, tableoid::regclass;
+--> 2|keyed
+SELECT k, ctid IS NULL, tableoid::regclass FROM keyed WHERE k = 'a';
+--> a|false|keyed
+SELECT a, k.ctid IS NULL, k.tableoid::regclass FROM dup LEFT JOIN keyed k ON v = a AND k = 'a' ORDER BY a;
+--> 0|true|NULL
+--> 1|true|NULL
+--> 2|false|keyed
+SELECT ctid FROM dup, keyed;
+--> ERROR 42702
+SELECT tableoid::regclass FROM pg_class WHERE relname = 'dup';
+--> pg_class
+SELECT '(10,2)'::tid > '(9,30)', '(1,10)'::tid > '(1,9)', '(01,2)'::tid;
+--> true|true|(1,2)
+SELECT '(1,65536)'::tid;
+--> ERROR 22P02
+CREATE VIEW addresses AS SELECT ctid AS address FROM keyed;
+SELECT count(DISTINCT address) FROM addresses;
+--> 3
+CREATE USER stranger;
+SET ROLE stranger;
+SELECT ctid FROM keyed;
+--> ERROR 42501
+SELECT 1 FROM pg_authid;
+--> ERROR 42501
+SELECT 1 FROM pg_shadow;
+--> ERROR 42501
+RESET ROLE;
+DROP USER stranger;
+
+SELECT pg_typeof(oid), pg_typeof(relname), pg_typeof(relkind), pg_typeof(relacl), pg_typeof(ARRAY[oid]) FROM pg_class LIMIT 1;
+--> oid|name|"char"|aclitem[]|oid[]
+SELECT pg_typeof(indclass), indkey[0], pg_typeof(indpred) FROM pg_index WHERE indrelid = 'keyed'::regclass;
+--> oidvector|1|pg_node_tree
+SELECT 65::"char", 'abc'::"char", 'A'::"char"::int, (-1)::"char", 'é'::"char", ('abc'::name)[1], '1 2'::oidvector;
+--> A|a|65|\377|\303|b|1 2
+SELECT pg_typeof(current_user), pg_typeof(coalesce(1::oid, 0)), pg_typeof(current_schemas(true));
+--> name|oid|name[]
+SELECT quote_ident('time'), quote_ident('name');
+--> "time"|name
+SELECT has_column_privilege('keyed', 'v', 'SELECT'), has_column_privilege('keyed', 9::smallint, 'SELECT');
+--> true|NULL
+SELECT privilege_type, grantee FROM aclexplode(acldefault('f', 10)) ORDER BY 2;
+--> EXECUTE|0
+--> EXECUTE|10
+SELECT * FROM pg_options_to_table('{a=b=c,d}');
+--> a|b=c
+--> d|NULL
+
+SELECT conname, pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'keyed'::regclass ORDER BY 1;
+--> keyed_k_not_null|NOT NULL k
+--> keyed_pkey|PRIMARY KEY (k)
+--> keyed_v_not_null|NOT NULL v
+SELECT conkey FROM pg_constraint WHERE conname = 'keyed_v_not_null';
+--> {2}
+ALTER TABLE keyed DROP CONSTRAINT keyed_k_not_null;
+--> ERROR 42P16
+ALTER TABLE keyed DROP CONSTRAINT keyed_v_not_null;
+INSERT INTO keyed VALUES ('n', NULL);
+--> COUNT 1
