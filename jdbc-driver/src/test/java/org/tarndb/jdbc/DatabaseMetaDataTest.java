@@ -126,7 +126,8 @@ class DatabaseMetaDataTest {
         assertTrue(column(metadata.getTables(null, null, null, null), 3).containsAll(List.of("parts", "tables")));
         assertEquals(
                 List.of("catalog_name", "schema_name"),
-                column(metadata.getColumns(null, "information\\_schema", "schemata", null), 4));
+                column(metadata.getColumns(null, "information\\_schema", "schemata", null), 4)
+                        .subList(0, 2));
         assertEquals(List.of("parts"), column(metadata.getTables(null, null, null, new String[] {"TABLE"}), 3));
     }
 

@@ -22,6 +22,7 @@ class ArchitectureTest extends ArchitectureSuite {
             "security",
             "command..",
             "constraint",
+            "deparse",
             "analyzer.query",
             "analyzer.dml",
             "analyzer.simple",

@@ -1,6 +1,5 @@
 package org.tarndb.server;
 
-import org.tarndb.parser.ast.Position;
 import static org.tarndb.server.protocol.MessageReader.violation;
 
 import java.io.IOException;

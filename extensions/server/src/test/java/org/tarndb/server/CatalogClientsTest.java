@@ -197,17 +197,18 @@ class CatalogClientsTest {
                 "d public.*",
                 "d app.*",
                 "d+ customer*",
-                "d+ orders*"
+                "d+ orders*",
+                "d+ names"
             })
     void psqlPrintsSameDescription(String command) throws IOException {
-        String expected = psql(command, postgresUrl()).replaceAll("Not-null constraints:\n( {4}.*\n)*", "");
+        String expected = psql(command, postgresUrl());
         assertEquals(expected, psql(command, tarnUrl()));
     }
 
-    /** Sizes, locales and the layout of queries differ from PostgreSQL's. */
+    /** Sizes and locales differ from PostgreSQL's. */
     @ParameterizedTest
     @Tag("interop")
-    @CsvSource({"dt+, 0 bytes|People", "di+, permanent|btree", "l+, tarn|tarn|UTF8", "d+ names, FROM public.customer"})
+    @CsvSource({"dt+, 0 bytes|People", "di+, permanent|btree", "l+, tarn|tarn|UTF8"})
     void psqlPrintsOwnDetails(String command, String expected) throws IOException {
         String output = psql(command, tarnUrl());
         assertTrue(output.contains(expected), output);

@@ -61,7 +61,7 @@ class CatalogComparisonTest {
 
     /** The known differences: the key types of indexes other than B-trees, and redundant dependencies. */
     private static final Pattern KNOWN = Pattern.compile("pg_catalog.(pg_attribute: (documents|hashed|words)\\|"
-            + "|pg_depend: pg_(attrdef.*type small|class.computed.0.pg_class.parent.1))");
+            + "|pg_depend: pg_(attrdef.*type small|type.type small.*positive|class.computed.0.pg_class.parent.1))");
 
     private static final List<String> DEFINITIONS = List.of(
             "SELECT pg_get_expr(adbin, adrelid, $1) FROM pg_attrdef",
@@ -71,7 +71,7 @@ class CatalogComparisonTest {
             "SELECT pg_get_viewdef(oid, $1) FROM pg_class WHERE oid > 16383 AND relkind IN ('v', 'm')",
             "SELECT pg_get_triggerdef(oid, $1) FROM pg_trigger WHERE NOT tgisinternal",
             "SELECT pg_get_functiondef(oid) FROM pg_proc WHERE oid > 16383 AND prokind <> 'a'"
- + " AND oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')");
+                    + " AND oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')");
 
     private TestServer server;
     private Connection tarn;

@@ -211,7 +211,8 @@ final class JsonBuilder {
                         List.of(),
                         builders.expressions.optional(context.filter),
                         FunctionCall.NullTreatment.UNSPECIFIED,
-                        context.window() == null ? null : builders.calls.window(context.window()), null,
+                        context.window() == null ? null : builders.calls.window(context.window()),
+                        null,
                         name.position()),
                 name.position());
     }

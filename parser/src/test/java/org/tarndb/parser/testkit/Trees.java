@@ -16,7 +16,7 @@ public final class Trees {
 
     private Trees() {}
 
-    /** Formats a tree without positions, such as {@code ColumnReference(QualifiedName([a]))}. */
+    /** Formats a tree without positions and keyword syntax, such as {@code ColumnReference(QualifiedName([a]))}. */
     public static String format(@Nullable Object value) {
         if (value instanceof Identifier name) {
             return name.quoted() ? '"' + name.text() + '"' : name.text();
@@ -27,7 +27,8 @@ public final class Trees {
         if (value instanceof Record tree) {
             return tree.getClass().getSimpleName()
                     + Arrays.stream(tree.getClass().getRecordComponents())
-                            .filter(component -> component.getType() != Position.class)
+                            .filter(component -> component.getType() != Position.class
+                                    && !component.getName().equals("syntax"))
                             .map(component -> format(get(tree, component)))
                             .collect(Collectors.joining(", ", "(", ")"));
         }

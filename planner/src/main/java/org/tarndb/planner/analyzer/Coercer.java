@@ -84,8 +84,7 @@ public final class Coercer {
 
     private Expr convert(Expr expr, SqlType type) {
         if (type.kind() == TypeKind.OID_ALIAS) {
-            return Call.of(
-                    type.shortName(), coerce(expr, expr.type().kind().isInteger() ? SqlType.BIGINT : SqlType.TEXT));
+            return Call.of(type.shortName(), coerce(expr, expr.type().kind().isInteger() ? SqlType.OID : SqlType.TEXT));
         }
         if (isUnknown(expr) && expr instanceof ParameterRef parameter) {
             return coerce(parameters.infer(parameter.index(), type), type);

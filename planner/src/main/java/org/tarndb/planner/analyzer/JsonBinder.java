@@ -322,7 +322,8 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
                 List.of(),
                 clauses.filter(),
                 clauses.nullTreatment(),
-                clauses.over(), null,
+                clauses.over(),
+                null,
                 node.position()));
     }
 

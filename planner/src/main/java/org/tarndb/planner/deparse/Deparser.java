@@ -54,7 +54,9 @@ public record Deparser(PgNames names, ZoneId zone, Supplier<PlanContext> sources
         context.inStoredSql(() -> target == null ? binder.bindOperand(node) : binder.bindAssigned(node, target));
         Output out = new Output(pretty, true);
         ExpressionDeparser expressions = new QueryDeparser(this, context, out, owner).expressions;
-return tryPrint(() -> context.inStoredSql(() -> out.add(expressions.assigned(node, target)))) ? out.toString() : "(" + sql + ")";
+        return tryPrint(() -> context.inStoredSql(() -> out.add(expressions.assigned(node, target))))
+                ? out.toString()
+                : "(" + sql + ")";
     }
 
     @Override

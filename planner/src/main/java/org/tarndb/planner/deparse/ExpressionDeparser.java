@@ -1,7 +1,5 @@
 package org.tarndb.planner.deparse;
 
-import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.parser.ast.expression.JsonExpression;
 import static org.tarndb.parser.Identifiers.quote;
 
 import java.util.ArrayDeque;
@@ -39,6 +37,7 @@ import org.tarndb.parser.ast.expression.InQuery;
 import org.tarndb.parser.ast.expression.IsDistinctFrom;
 import org.tarndb.parser.ast.expression.IsNull;
 import org.tarndb.parser.ast.expression.IsTruth;
+import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.Like;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.LogicalExpression;
@@ -60,6 +59,7 @@ import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Bindings;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgType;

@@ -1,6 +1,5 @@
 package org.tarndb.planner.deparse;
 
-import org.tarndb.parser.ast.query.JsonTable;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.planner.deparse.Output.STEP;
 
@@ -26,6 +25,7 @@ import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.GroupingElement;
 import org.tarndb.parser.ast.query.Join;
+import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.query.LockClause;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;

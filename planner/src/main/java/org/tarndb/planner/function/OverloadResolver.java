@@ -242,7 +242,8 @@ final class OverloadResolver {
             boolean unchanged = declared == Pseudo.ANY
                     ? !isUnknown(i)
                     : type.unconstrained().equals(target)
-                            || (type.kind() == TypeKind.VARCHAR && target.kind() == TypeKind.TEXT);
+                            || ((type.kind() == TypeKind.VARCHAR || type.kind() == TypeKind.TEXT)
+                                    && target.equals(SqlType.TEXT));
             targets.add(unchanged ? type : Collation.of(type).passTo(target));
         }
         return targets;

@@ -40,7 +40,7 @@ final class ActivityView {
     static ViewBuilder<?> create(@Nullable Database database) {
         return view("pg_stat_activity", scan -> list(database, scan.services()))
                 .text("datname", b -> Catalog.SQL_NAME)
-                .column("pid int4", b -> b.connection.processId())
+                .column("pid", b -> b.connection.processId())
                 .column("usesysid", b -> PgObjects.userOid(b.connection.userId()))
                 .text("usename", b -> b.connection.user())
                 .text("application_name", b -> b.activity.applicationName())
@@ -50,9 +50,9 @@ final class ActivityView {
                 .text("wait_event_type", restricted(b -> b.isIdle() ? "Client" : b.lock == null ? null : "Lock"))
                 .text("wait_event", restricted(b -> b.isIdle() ? "ClientRead" : b.lock))
                 .column(
-                        "client_addr inet",
+                        "client_addr",
                         restricted(b -> Inet.of(b.activity.client().getAddress())))
-                .column("client_port int4", restricted(b -> b.activity.client().getPort()))
+                .column("client_port", restricted(b -> b.activity.client().getPort()))
                 .timestamp("backend_start", restricted(b -> b.activity.connected()))
                 .timestamp("xact_start", restricted(b -> b.activity.transactionStart()))
                 .timestamp("query_start", restricted(b -> b.activity.queryStart()))

@@ -34,9 +34,7 @@ final class DomainViews {
         ViewBuilder<DomainDef> view = view("domains", DomainViews::visible).name("domain", DomainDef::name);
         InformationSchema.addDataType(view, DomainViews::column);
         return InformationSchema.addUnderlyingType(view, DomainViews::column)
-                .column(
-                        "domain_default text",
-                        (domain, scan) -> scan.definitions().defaultOf(domain.value(), null))
+                .column("domain_default", (domain, scan) -> scan.definitions().defaultOf(domain.value(), null))
                 .key(Key.NAME, "domain_name");
     }
 

@@ -23,26 +23,30 @@ final class ExtensionViews {
     static List<ViewBuilder<?>> all() {
         return List.of(
                 view("pg_extension", scan -> installed(scan.catalog()))
-                        .column("oid oid", extension -> isRelocatable(extension.name().name()) ? TypeOids.ofObject(extension.id()) : PLPGSQL_OID)
-                        .column("extname name", extension -> extension.name().name())
-                        .column("extowner oid", (extension, scan) -> scan.ownerOid(extension))
-                        .column("extnamespace oid", (extension, scan) -> scan.schemaOid(extension.name()))
                         .column(
-                                "extrelocatable bool",
+                                "oid",
+                                extension -> isRelocatable(extension.name().name())
+                                        ? TypeOids.ofObject(extension.id())
+                                        : PLPGSQL_OID)
+                        .column("extname", extension -> extension.name().name())
+                        .column("extowner", (extension, scan) -> scan.ownerOid(extension))
+                        .column("extnamespace", (extension, scan) -> scan.schemaOid(extension.name()))
+                        .column(
+                                "extrelocatable",
                                 extension -> isRelocatable(extension.name().name()))
-                        .column("extversion text", ExtensionDef::version),
+                        .column("extversion", ExtensionDef::version),
                 available("pg_available_extensions")
-                        .column("default_version text", Extension::version)
-                        .column("installed_version text", ExtensionViews::installedVersion)
-                        .column("comment text", Extension::description),
+                        .column("default_version", Extension::version)
+                        .column("installed_version", ExtensionViews::installedVersion)
+                        .column("comment", Extension::description),
                 available("pg_available_extension_versions")
-                        .column("version text", Extension::version)
-                        .column("installed bool", (e, scan) -> e.version().equals(installedVersion(e, scan)))
-                        .column("trusted bool", Extension::isTrusted)
-                        .column("relocatable bool", extension -> isRelocatable(extension.name()))
-                        .column("schema name", extension -> isRelocatable(extension.name()) ? null : Catalog.PG_CATALOG)
-                        .column("requires text[]", e -> e.requires().isEmpty() ? null : e.requires())
-                        .column("comment text", Extension::description));
+                        .column("version", Extension::version)
+                        .column("installed", (e, scan) -> e.version().equals(installedVersion(e, scan)))
+                        .column("trusted", Extension::isTrusted)
+                        .column("relocatable", extension -> isRelocatable(extension.name()))
+                        .column("schema", extension -> isRelocatable(extension.name()) ? null : Catalog.PG_CATALOG)
+                        .column("requires", e -> e.requires().isEmpty() ? null : e.requires())
+                        .column("comment", Extension::description));
     }
 
     private static boolean isRelocatable(String name) {
@@ -57,7 +61,7 @@ final class ExtensionViews {
 
     private static ViewBuilder<Extension> available(String name) {
         return view(name, scan -> AvailableExtension.all().stream().map(AvailableExtension::provider))
-                .column("name name", Extension::name);
+                .column("name", Extension::name);
     }
 
     private static @Nullable String installedVersion(Extension extension, ViewBuilder.Scan scan) {

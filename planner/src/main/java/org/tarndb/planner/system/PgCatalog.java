@@ -67,28 +67,28 @@ final class PgCatalog {
         return view(
                         "pg_namespace",
                         scan -> scan.objects().schemas().keySet().stream().map(ObjectAddress::schema))
-                .column("oid oid", (schema, scan) -> scan.objects().schemas().get(schema.name()))
-                .column("nspname name", ObjectAddress::name)
+                .column("oid", (schema, scan) -> scan.objects().schemas().get(schema.name()))
+                .column("nspname", ObjectAddress::name)
                 .column(
-                        "nspowner oid",
+                        "nspowner",
                         (schema, scan) -> PgObjects.userOid(
                                 scan.objects().catalog().access().acl(schema).owner()))
-                .column("nspacl text[]", (schema, scan) -> scan.objects().aclItems(schema));
+                .column("nspacl", (schema, scan) -> scan.objects().aclItems(schema));
     }
 
     private static ViewBuilder<?> database() {
         return view("pg_database", scan -> Stream.of(ObjectAddress.DATABASE))
-                .column("oid oid", database -> PgObjects.DATABASE_OID)
-                .column("datname name", ObjectAddress::name)
-                .column("datacl text[]", (database, scan) -> scan.objects().aclItems(database));
+                .column("oid", database -> PgObjects.DATABASE_OID)
+                .column("datname", ObjectAddress::name)
+                .column("datacl", (database, scan) -> scan.objects().aclItems(database));
     }
 
     private static ViewBuilder<?> roles(String name) {
         return view(name, scan -> scan.objects().catalog().access().users().stream())
-                .column("rolname name", UserDef::name)
-                .column("rolsuper bool", UserDef::administrator)
-                .column("rolcanlogin bool", UserDef::canLogIn)
-                .column("oid oid", user -> PgObjects.userOid(user.id()));
+                .column("rolname", UserDef::name)
+                .column("rolsuper", UserDef::administrator)
+                .column("rolcanlogin", UserDef::canLogIn)
+                .column("oid", user -> PgObjects.userOid(user.id()));
     }
 
     private static ViewBuilder<?> timeZones() {
@@ -115,16 +115,16 @@ final class PgCatalog {
 
     private static ViewBuilder<?> settings() {
         return view("pg_settings", scan -> scan.services().settingNames().stream())
-                .column("name text", name -> name)
-                .column("setting text", (name, scan) -> scan.services().setting(name));
+                .column("name", name -> name)
+                .column("setting", (name, scan) -> scan.services().setting(name));
     }
 
     private static ViewBuilder<?> descriptions() {
         return view("pg_description", scan -> scan.selected().descriptions())
-                .column("objoid oid", d -> d.location().oid())
-                .column("classoid oid", d -> d.location().classOid())
-                .column("objsubid int4", d -> d.location().column())
-                .column("description text", PgObjects.Description::text)
+                .column("objoid", d -> d.location().oid())
+                .column("classoid", d -> d.location().classOid())
+                .column("objsubid", d -> d.location().column())
+                .column("description", PgObjects.Description::text)
                 .key(Key.OID, "objoid");
     }
 
@@ -137,7 +137,7 @@ final class PgCatalog {
                                         Stream.of(IndexMethod.values())
                                                 .map(method -> new NamedOid(method.oid(), method.sqlName())))
                                 .toArray(NamedOid[]::new))
-                .column("amtype text", method -> method.equals(PgRelationViews.HEAP) ? 't' : 'i');
+                .column("amtype", method -> method.equals(PgRelationViews.HEAP) ? 't' : 'i');
     }
 
     private static List<ViewBuilder<?>> textSearchViews() {
@@ -149,8 +149,8 @@ final class PgCatalog {
                 named("pg_ts_config", "cfgname", RegconfigType.CONFIGURATIONS.toArray(NamedOid[]::new)),
                 named("pg_ts_parser", "prsname", TextParser.NAME),
                 view("pg_ts_dict", scan -> Dictionary.all().stream())
-                        .column("oid oid", Dictionary::oid)
-                        .column("dictname name", Dictionary::name),
+                        .column("oid", Dictionary::oid)
+                        .column("dictname", Dictionary::name),
                 view(
                                 "pg_ts_config_map",
                                 scan -> RegconfigType.CONFIGURATIONS.stream()
@@ -160,17 +160,15 @@ final class PgCatalog {
                                                         type,
                                                         Configuration.of(name).dictionary(type))))
                                         .filter(mapping -> mapping.dictionary != null))
-                        .column("mapcfg oid", mapping -> mapping.configuration.oid())
-                        .column("maptokentype int4", mapping -> mapping.type.id())
+                        .column("mapcfg", mapping -> mapping.configuration.oid())
+                        .column("maptokentype", mapping -> mapping.type.id())
                         .column(
-                                "mapdict oid",
+                                "mapdict",
                                 mapping -> Objects.requireNonNull(mapping.dictionary)
                                         .oid()));
     }
 
     private static ViewBuilder<NamedOid> named(String view, String nameColumn, NamedOid... rows) {
-        return view(view, scan -> Stream.of(rows))
-                .column("oid oid", NamedOid::oid)
-                .column(nameColumn + " name", NamedOid::name);
+        return view(view, scan -> Stream.of(rows)).column("oid", NamedOid::oid).column(nameColumn, NamedOid::name);
     }
 }

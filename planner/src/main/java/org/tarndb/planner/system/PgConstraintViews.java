@@ -53,19 +53,17 @@ final class PgConstraintViews {
 
     private static ViewBuilder<?> index() {
         return view("pg_index", scan -> scan.selected().relations('i'))
-                .column("indexrelid oid", PgRelation::oid)
-                .column("indrelid oid", i -> TypeOids.ofObject(i.table().id()))
-                .column("indnatts int2", i -> i.columns().size())
-                .column("indnkeyatts int2", i -> i.requireIndex().columns().size())
-                .column("indisunique bool", i -> i.requireIndex().unique())
-                .column(
-                        "indnullsnotdistinct bool",
-                        i -> !i.requireIndex().shape().nullsDistinct())
-                .column("indisprimary bool", PgRelation::isPrimaryKey)
-                .column("indimmediate bool", i -> !i.requireIndex().deferral().isDeferrable())
-                .column("indisvalid bool", i -> i.requireIndex().isActive())
-                .column("indisready bool", i -> i.requireIndex().isActive())
-                .column("indkey int2vector", i -> numbers(i.table(), PgRelation.ordinals(i.requireIndex())))
+                .column("indexrelid", PgRelation::oid)
+                .column("indrelid", i -> TypeOids.ofObject(i.table().id()))
+                .column("indnatts", i -> i.columns().size())
+                .column("indnkeyatts", i -> i.requireIndex().columns().size())
+                .column("indisunique", i -> i.requireIndex().unique())
+                .column("indnullsnotdistinct", i -> !i.requireIndex().shape().nullsDistinct())
+                .column("indisprimary", PgRelation::isPrimaryKey)
+                .column("indimmediate", i -> !i.requireIndex().deferral().isDeferrable())
+                .column("indisvalid", i -> i.requireIndex().isActive())
+                .column("indisready", i -> i.requireIndex().isActive())
+                .column("indkey", i -> numbers(i.table(), PgRelation.ordinals(i.requireIndex())))
                 .column("indcollation", i -> ofKeyParts(i, (part, type) -> PgTypeViews.collation(type)))
                 .column(
                         "indclass",
@@ -73,10 +71,10 @@ final class PgConstraintViews {
                                 i,
                                 (part, type) -> OperatorViews.classOid(
                                         i.requireIndex().shape().method(), part.operatorClass(), type)))
-                .column("indoption int2vector", PgConstraintViews::sortOptions)
-                .column("indexprs text", PgConstraintViews::expressions)
+                .column("indoption", PgConstraintViews::sortOptions)
+                .column("indexprs", PgConstraintViews::expressions)
                 .column(
-                        "indpred text",
+                        "indpred",
                         i -> PgExpressions.tree(
                                 i.table(),
                                 Stream.ofNullable(i.requireIndex().shape().predicate())
@@ -105,46 +103,42 @@ final class PgConstraintViews {
 
     private static ViewBuilder<?> indexes() {
         return view("pg_indexes", scan -> scan.selected().relations('i'))
-                .column("schemaname name", i -> i.name().schema())
-                .column("tablename name", i -> i.table().name().name())
-                .column("indexname name", i -> i.name().name())
-                .column("indexdef text", (i, scan) -> i.indexDefinition(scan.names(), scan.definitions(), false))
+                .column("schemaname", i -> i.name().schema())
+                .column("tablename", i -> i.table().name().name())
+                .column("indexname", i -> i.name().name())
+                .column("indexdef", (i, scan) -> i.indexDefinition(scan.names(), scan.definitions(), false))
                 .key(Key.NAME, "indexname", "tablename");
     }
 
     private static ViewBuilder<?> constraints() {
         return view("pg_constraint", scan -> scan.selected().constraints())
-                .column("oid oid", PgConstraint::oid)
-                .column("conname name", PgConstraint::name)
+                .column("oid", PgConstraint::oid)
+                .column("conname", PgConstraint::name)
+                .column("connamespace", (c, scan) -> scan.schemaOid(c.table().name()))
+                .column("contype", PgConstraint::type)
+                .column("condeferrable", c -> c.deferral().isDeferrable())
+                .column("condeferred", c -> c.deferral().isInitiallyDeferred())
+                .column("convalidated", PgConstraint::isValidated)
                 .column(
-                        "connamespace oid",
-                        (c, scan) -> scan.schemaOid(c.table().name()))
-                .column("contype text", PgConstraint::type)
-                .column("condeferrable bool", c -> c.deferral().isDeferrable())
-                .column("condeferred bool", c -> c.deferral().isInitiallyDeferred())
-                .column("convalidated bool", PgConstraint::isValidated)
-                .column(
-                        "conrelid oid",
+                        "conrelid",
                         c -> c.onDomain() ? 0 : TypeOids.ofObject(c.table().id()))
                 .column(
-                        "contypid oid",
+                        "contypid",
                         c -> c.onDomain() ? TypeOids.ofObject(c.table().id()) : 0)
-                .column("conindid oid", c -> c.index() == null ? 0 : c.index().oid())
-                .column("confrelid oid", ofForeignKey(key -> TypeOids.ofObject(key.referencedTableId()), 0))
-                .column("confupdtype text", ofForeignKey(key -> letter(key.onUpdate()), ' '))
-                .column("confdeltype text", ofForeignKey(key -> letter(key.onDelete()), ' '))
-                .column("confmatchtype text", ofForeignKey(key -> 's', ' '))
-                .column("connoinherit bool", c -> c.check() == null)
+                .column("conindid", c -> c.index() == null ? 0 : c.index().oid())
+                .column("confrelid", ofForeignKey(key -> TypeOids.ofObject(key.referencedTableId()), 0))
+                .column("confupdtype", ofForeignKey(key -> letter(key.onUpdate()), ' '))
+                .column("confdeltype", ofForeignKey(key -> letter(key.onDelete()), ' '))
+                .column("confmatchtype", ofForeignKey(key -> 's', ' '))
+                .column("connoinherit", c -> c.check() == null)
+                .column("conkey", c -> c.onDomain() || c.columns().isEmpty() ? null : numbers(c.table(), c.columns()))
                 .column(
-                        "conkey int2[]",
-                        c -> c.onDomain() || c.columns().isEmpty() ? null : numbers(c.table(), c.columns()))
-                .column(
-                        "confkey int2[]",
+                        "confkey",
                         c -> c.foreignKey() == null
                                 ? null
                                 : numbers(Objects.requireNonNull(c.index()).table(), c.indexColumns()))
                 .column(
-                        "conbin text",
+                        "conbin",
                         c -> c.check() == null || c.type() == 'n'
                                 ? null
                                 : PgExpressions.tree(
@@ -174,8 +168,8 @@ final class PgConstraintViews {
     /** Lists the rule that implements each view in PostgreSQL, through which clients find the view's dependencies. */
     private static ViewBuilder<?> rules() {
         return view("pg_rewrite", scan -> scan.selected(SchemaObject.class).filter(object -> object.query() != null))
-                .column("oid oid", view -> ruleOf(view).oid())
-                .column("ev_class oid", view -> TypeOids.ofObject(view.id()))
+                .column("oid", view -> ruleOf(view).oid())
+                .column("ev_class", view -> TypeOids.ofObject(view.id()))
                 .key(Key.OID, "oid", "ev_class");
     }
 
@@ -187,14 +181,14 @@ final class PgConstraintViews {
         return view(
                         "pg_depend",
                         scan -> scan.selected().objects().flatMap(object -> edgesOf(object, scan.objects()).stream()))
-                .column("classid oid", edge -> edge.dependent.classOid())
-                .column("objid oid", edge -> edge.dependent.oid())
-                .column("objsubid int4", edge -> edge.dependent.column())
-                .column("refclassid oid", edge -> edge.referenced.classOid())
-                .column("refobjid oid", edge -> edge.referenced.oid())
-                .column("refobjsubid int4", edge -> edge.referenced.column())
+                .column("classid", edge -> edge.dependent.classOid())
+                .column("objid", edge -> edge.dependent.oid())
+                .column("objsubid", edge -> edge.dependent.column())
+                .column("refclassid", edge -> edge.referenced.classOid())
+                .column("refobjid", edge -> edge.referenced.oid())
+                .column("refobjsubid", edge -> edge.referenced.column())
                 .column(
-                        "deptype text",
+                        "deptype",
                         edge -> Character.toLowerCase(edge.type.name().charAt(0)))
                 .key(Key.OPTIONAL_OID, "objid")
                 .key(Key.REFERENCED_OID, "refobjid");
@@ -219,9 +213,6 @@ final class PgConstraintViews {
                             PgFunctions.of(extension).keySet().stream()
                                     .map(oid -> new Location(PgObjects.PG_PROC_OID, oid, 0)))
                     .forEach(member -> edges.add(new Edge(member, own, Dependency.Type.EXTENSION)));
-        }
-        if (object instanceof DomainDef domain && domain.value().typeOid() >= TypeOids.FIRST_USER_OID) {
-            edges.add(new Edge(own, new Location(PgObjects.PG_TYPE_OID, domain.value().typeOid(), 0), Dependency.Type.NORMAL));
         }
         if (object.hasRowType()) {
             Location relation = new Location(PgObjects.PG_CLASS_OID, TypeOids.ofObject(object.id()), 0);
@@ -295,7 +286,7 @@ final class PgConstraintViews {
                 edges.add(new Edge(from, to, dependency.type()));
             }
         }
-        return edges.stream().distinct().toList();
+        return edges;
     }
 
     private static boolean isNotNull(Location location, PgObjects objects) {

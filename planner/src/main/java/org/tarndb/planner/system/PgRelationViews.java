@@ -63,47 +63,47 @@ final class PgRelationViews {
 
     private static ViewBuilder<?> classes() {
         return view("pg_class", scan -> scan.selected().relations())
-                .column("oid oid", PgRelation::oid)
-                .column("relname name", r -> r.name().name())
-                .column("relnamespace oid", (r, scan) -> scan.schemaOid(r.name()))
+                .column("oid", PgRelation::oid)
+                .column("relname", r -> r.name().name())
+                .column("relnamespace", (r, scan) -> scan.schemaOid(r.name()))
                 .column(
-                        "reltype oid",
+                        "reltype",
                         r -> r.object() != null
                                         && r.index() == null
                                         && r.object().hasRowType()
                                 ? TypeOids.ofRowType(r.object().id())
                                 : 0)
-                .column("relowner oid", (r, scan) -> scan.ownerOid(r.object()))
-                .column("relam oid", r -> switch (r.kind()) {
+                .column("relowner", (r, scan) -> scan.ownerOid(r.object()))
+                .column("relam", r -> switch (r.kind()) {
                     case 'r', 'm' -> HEAP.oid();
                     case 'i' -> (long) r.requireIndex().shape().method().oid();
                     default -> 0L;
                 })
                 .column("relfilenode", r -> r.kind() == 'v' || r.kind() == 'c' ? 0 : r.oid())
                 .column("relhasrules", r -> r.kind() == 'v' || r.kind() == 'm')
-                .column("reltuples float4", PgRelationViews::rowCount)
-                .column("relhasindex bool", PgRelationViews::hasIndex)
-                .column("relpersistence text", r -> r.name().isTemporary() ? 't' : 'p')
-                .column("relkind text", PgRelation::kind)
+                .column("reltuples", PgRelationViews::rowCount)
+                .column("relhasindex", PgRelationViews::hasIndex)
+                .column("relpersistence", r -> r.name().isTemporary() ? 't' : 'p')
+                .column("relkind", PgRelation::kind)
                 .column(
-                        "relnatts int2",
+                        "relnatts",
                         r -> r.columns().size() + r.droppedColumnNumbers().size())
                 .column(
-                        "relchecks int2",
+                        "relchecks",
                         r -> r.isStored()
                                 ? r.table().checks().stream()
                                         .filter(check -> !check.notNull())
                                         .count()
                                 : 0)
-                .column("relhastriggers bool", PgRelationViews::hasTriggers)
-                .column("relispopulated bool", r -> !r.isStored() || r.table().isPopulated())
-                .column("relreplident text", r -> r.isStored() ? 'd' : 'n')
+                .column("relhastriggers", PgRelationViews::hasTriggers)
+                .column("relispopulated", r -> !r.isStored() || r.table().isPopulated())
+                .column("relreplident", r -> r.isStored() ? 'd' : 'n')
                 .column(
-                        "relacl text[]",
+                        "relacl",
                         (r, scan) -> r.object() == null || r.index() != null
                                 ? null
                                 : scan.objects().aclItems(ObjectAddress.of(r.object())))
-                .column("reloptions text[]", PgRelationViews::options)
+                .column("reloptions", PgRelationViews::options)
                 .key(Key.OID, "oid")
                 .key(Key.NAME, "relname");
     }
@@ -161,14 +161,14 @@ final class PgRelationViews {
 
     private static ViewBuilder<?> attributes() {
         return view("pg_attribute", PgRelationViews::allAttributes)
-                .column("attrelid oid", Attribute::relationOid)
-                .column("attname name", a -> a.column.name())
-                .column("atttypid oid", a -> a.dropped ? 0 : a.column.typeOid())
-                .column("attlen int2", a -> TypeOids.length(a.type()))
-                .column("attnum int2", Attribute::number)
-                .column("atttypmod int4", a -> a.column.domain() == null ? TypeOids.modifier(a.type()) : -1)
+                .column("attrelid", Attribute::relationOid)
+                .column("attname", a -> a.column.name())
+                .column("atttypid", a -> a.dropped ? 0 : a.column.typeOid())
+                .column("attlen", a -> TypeOids.length(a.type()))
+                .column("attnum", Attribute::number)
+                .column("atttypmod", a -> a.column.domain() == null ? TypeOids.modifier(a.type()) : -1)
                 .column(
-                        "attndims int2",
+                        "attndims",
                         a -> a.type().kind() == TypeKind.ARRAY
                                         && a.column.scalarDomain() == null
                                         && "rc".indexOf(a.relation.kind()) >= 0
@@ -176,57 +176,57 @@ final class PgRelationViews {
                                 : 0)
                 .column("attbyval", a -> PgTypeViews.isByValue(a.type()))
                 .column("attalign", a -> PgTypeViews.alignment(a.type()))
-                .column("attstorage text", a -> PgTypeViews.storage(a.type()))
-                .column("attnotnull bool", a -> !a.column.nullable())
-                .column("atthasdef bool", Attribute::hasDefault)
-                .column("attidentity text", a -> switch (a.column.generation()) {
+                .column("attstorage", a -> PgTypeViews.storage(a.type()))
+                .column("attnotnull", a -> !a.column.nullable())
+                .column("atthasdef", Attribute::hasDefault)
+                .column("attidentity", a -> switch (a.column.generation()) {
                     case IDENTITY_ALWAYS -> "a";
                     case IDENTITY_BY_DEFAULT -> "d";
                     default -> "";
                 })
-                .column("attgenerated text", a -> switch (a.column.generation()) {
+                .column("attgenerated", a -> switch (a.column.generation()) {
                     case STORED -> "s";
                     case VIRTUAL -> "v";
                     default -> "";
                 })
-                .column("attisdropped bool", Attribute::dropped)
-                .column("attcollation oid", a -> PgTypeViews.collation(a.type()))
+                .column("attisdropped", Attribute::dropped)
+                .column("attcollation", a -> PgTypeViews.collation(a.type()))
                 .key(Key.OID, "attrelid");
     }
 
     private static ViewBuilder<?> defaults() {
         return view("pg_attrdef", scan -> allAttributes(scan).filter(Attribute::hasDefault))
-                .column("oid oid", a -> PgObjects.hashedOid(a.relationOid(), a.column.name()))
-                .column("adrelid oid", Attribute::relationOid)
-                .column("adnum int2", Attribute::number)
-                .column("adbin text", a -> PgExpressions.defaults(a.relation.object(), List.of(a.column)))
+                .column("oid", a -> PgObjects.hashedOid(a.relationOid(), a.column.name()))
+                .column("adrelid", Attribute::relationOid)
+                .column("adnum", Attribute::number)
+                .column("adbin", a -> PgExpressions.defaults(a.relation.object(), List.of(a.column)))
                 .key(Key.OID, "adrelid");
     }
 
     /** Starts a view such as {@code pg_tables}, whose first columns are the schema, the name and the owner. */
     private static ViewBuilder<PgRelation> listOf(String noun, char kind) {
         return view("pg_" + noun + "s", scan -> scan.selected().relations(kind))
-                .column("schemaname name", r -> r.name().schema())
-                .column(noun + "name name", r -> r.name().name())
-                .column(noun + "owner name", (r, scan) -> scan.ownerName(r.object()))
+                .column("schemaname", r -> r.name().schema())
+                .column(noun + "name", r -> r.name().name())
+                .column(noun + "owner", (r, scan) -> scan.ownerName(r.object()))
                 .key(Key.NAME, noun + "name");
     }
 
     private static ViewBuilder<?> tables() {
         return listOf("table", 'r')
-                .column("hasindexes bool", PgRelationViews::hasIndex)
-                .column("hastriggers bool", PgRelationViews::hasTriggers);
+                .column("hasindexes", PgRelationViews::hasIndex)
+                .column("hastriggers", PgRelationViews::hasTriggers);
     }
 
     private static ViewBuilder<?> views() {
-        return listOf("view", 'v').column("definition text", (view, scan) -> view.query(scan.definitions(), false));
+        return listOf("view", 'v').column("definition", (view, scan) -> view.query(scan.definitions(), false));
     }
 
     private static ViewBuilder<?> materializedViews() {
         return listOf("matview", 'm')
-                .column("hasindexes bool", PgRelationViews::hasIndex)
-                .column("ispopulated bool", r -> r.table().isPopulated())
-                .column("definition text", (view, scan) -> view.query(scan.definitions(), false));
+                .column("hasindexes", PgRelationViews::hasIndex)
+                .column("ispopulated", r -> r.table().isPopulated())
+                .column("definition", (view, scan) -> view.query(scan.definitions(), false));
     }
 
     private static SequenceOptions optionsOf(PgRelation sequence) {
@@ -235,32 +235,32 @@ final class PgRelationViews {
 
     private static ViewBuilder<?> sequence() {
         return view("pg_sequence", scan -> scan.selected().relations('S'))
-                .column("seqrelid oid", PgRelation::oid)
-                .column("seqtypid oid", s -> TypeOids.of(optionsOf(s).type()))
-                .column("seqstart int8", s -> optionsOf(s).start())
-                .column("seqincrement int8", s -> optionsOf(s).increment())
-                .column("seqmax int8", s -> optionsOf(s).max())
-                .column("seqmin int8", s -> optionsOf(s).min())
-                .column("seqcache int8", s -> optionsOf(s).cache())
-                .column("seqcycle bool", s -> optionsOf(s).cycle())
+                .column("seqrelid", PgRelation::oid)
+                .column("seqtypid", s -> TypeOids.of(optionsOf(s).type()))
+                .column("seqstart", s -> optionsOf(s).start())
+                .column("seqincrement", s -> optionsOf(s).increment())
+                .column("seqmax", s -> optionsOf(s).max())
+                .column("seqmin", s -> optionsOf(s).min())
+                .column("seqcache", s -> optionsOf(s).cache())
+                .column("seqcycle", s -> optionsOf(s).cycle())
                 .key(Key.OID, "seqrelid");
     }
 
     private static ViewBuilder<?> sequences() {
         return listOf("sequence", 'S')
                 .column(
-                        "data_type regtype",
+                        "data_type",
                         s -> new NamedOid(
                                 TypeOids.of(optionsOf(s).type()),
                                 optionsOf(s).type().toString()))
-                .column("start_value int8", s -> optionsOf(s).start())
-                .column("min_value int8", s -> optionsOf(s).min())
-                .column("max_value int8", s -> optionsOf(s).max())
-                .column("increment_by int8", s -> optionsOf(s).increment())
-                .column("cycle bool", s -> optionsOf(s).cycle())
-                .column("cache_size int8", s -> optionsOf(s).cache())
+                .column("start_value", s -> optionsOf(s).start())
+                .column("min_value", s -> optionsOf(s).min())
+                .column("max_value", s -> optionsOf(s).max())
+                .column("increment_by", s -> optionsOf(s).increment())
+                .column("cycle", s -> optionsOf(s).cycle())
+                .column("cache_size", s -> optionsOf(s).cache())
                 .column(
-                        "last_value int8",
+                        "last_value",
                         (s, scan) -> scan.services()
                                 .catalog()
                                 .lastValue(Objects.requireNonNull(s.object()).id()));

@@ -42,16 +42,14 @@ final class PgTypeViews {
 
     private static ViewBuilder<?> types() {
         return view("pg_type", scan -> scan.selected().types())
-                .column("oid oid", PgType::oid)
-                .column("typname name", t -> t.name().name())
-                .column("typnamespace oid", (t, scan) -> scan.schemaOid(t.name()))
-                .column("typowner oid", (t, scan) -> scan.ownerOid(t.definition()))
-                .column("typlen int2", PgType::length)
+                .column("oid", PgType::oid)
+                .column("typname", t -> t.name().name())
+                .column("typnamespace", (t, scan) -> scan.schemaOid(t.name()))
+                .column("typowner", (t, scan) -> scan.ownerOid(t.definition()))
+                .column("typlen", PgType::length)
+                .column("typbyval", t -> t.length() > 0 && (t.type().kind() == TypeKind.UNKNOWN || isByValue(t.type())))
                 .column(
-                        "typbyval bool",
-                        t -> t.length() > 0 && (t.type().kind() == TypeKind.UNKNOWN || isByValue(t.type())))
-                .column(
-                        "typtype text",
+                        "typtype",
                         t -> t.domain() != null
                                 ? 'd'
                                 : t.isComposite()
@@ -63,7 +61,7 @@ final class PgTypeViews {
                                             default -> 'b';
                                         })
                 .column(
-                        "typcategory text",
+                        "typcategory",
                         t -> t.type().compositeDef() != null
                                 ? 'C'
                                 : t.type().equals(SqlType.BYTE_CHAR) || t.type().equals(SystemType.NODE_TREE)
@@ -71,16 +69,16 @@ final class PgTypeViews {
                                         : ExtensionType.isString(t.type())
                                                 ? 'S'
                                                 : t.type().kind().category())
-                .column("typdelim text", t -> ',')
-                .column("typrelid oid", t -> t.isComposite() ? TypeOids.ofObject(TypeOids.objectIdOf(t.oid())) : 0)
+                .column("typdelim", t -> ',')
+                .column("typrelid", t -> t.isComposite() ? TypeOids.ofObject(TypeOids.objectIdOf(t.oid())) : 0)
                 .column(
-                        "typelem oid",
+                        "typelem",
                         t -> t.element() != null
                                 ? t.element().oid()
                                 : t.type().isVector()
                                         ? TypeOids.of(t.type().element())
                                         : t.oid() == TypeOids.of(SqlType.NAME) ? TypeOids.of(SqlType.BYTE_CHAR) : 0)
-                .column("typarray oid", PgType::arrayOid)
+                .column("typarray", PgType::arrayOid)
                 .column(
                         "typispreferred",
                         t -> t.definition() == null
@@ -93,20 +91,18 @@ final class PgTypeViews {
                 .column("typreceive", t -> support(t, "recv"))
                 .column("typsend", t -> support(t, "send"))
                 .column("typalign", t -> alignment(t.type()))
-                .column("typstorage text", t -> storage(t.type()))
-                .column("typnotnull bool", ofDomain(domain -> domain.notNull() != null, false))
-                .column("typbasetype oid", ofDomain(domain -> domain.value().typeOid(), 0))
+                .column("typstorage", t -> storage(t.type()))
+                .column("typnotnull", ofDomain(domain -> domain.notNull() != null, false))
+                .column("typbasetype", ofDomain(domain -> domain.value().typeOid(), 0))
                 .column(
-                        "typtypmod int4",
+                        "typtypmod",
                         ofDomain(
                                 domain -> domain.value().domain() == null
                                         ? TypeOids.modifier(domain.value().type())
                                         : -1,
                                 -1))
-                .column(
-                        "typndims int4",
-                        ofDomain(domain -> domain.value().type().kind() == TypeKind.ARRAY ? 1 : 0, 0))
-                .column("typcollation oid", t -> collation(t.type()))
+                .column("typndims", ofDomain(domain -> domain.value().type().kind() == TypeKind.ARRAY ? 1 : 0, 0))
+                .column("typcollation", t -> collation(t.type()))
                 .column(
                         "typdefaultbin",
                         ofDomain(domain -> PgExpressions.defaults(null, List.of(domain.value())), null))
@@ -187,18 +183,18 @@ final class PgTypeViews {
 
     private static ViewBuilder<?> ranges() {
         return view("pg_range", scan -> RangeType.all().stream())
-                .column("rngtypid oid", type -> TypeOids.of(type))
-                .column("rngsubtype oid", type -> TypeOids.of(type.subtype()))
-                .column("rngmultitypid oid", type -> TypeOids.of(type.multirangeType()))
+                .column("rngtypid", type -> TypeOids.of(type))
+                .column("rngsubtype", type -> TypeOids.of(type.subtype()))
+                .column("rngmultitypid", type -> TypeOids.of(type.multirangeType()))
                 .column("rngsubopc", type -> OperatorViews.classOid(IndexMethod.BTREE, null, type.subtype()));
     }
 
     private static ViewBuilder<?> enums() {
         return view("pg_enum", scan -> scan.selected(TypeDef.class).flatMap(PgTypeViews::labels))
-                .column("oid oid", label -> PgObjects.hashedOid(label.typeOid, label.text))
-                .column("enumtypid oid", Label::typeOid)
-                .column("enumsortorder float4", label -> (double) label.position)
-                .column("enumlabel name", Label::text)
+                .column("oid", label -> PgObjects.hashedOid(label.typeOid, label.text))
+                .column("enumtypid", Label::typeOid)
+                .column("enumsortorder", label -> (double) label.position)
+                .column("enumlabel", Label::text)
                 .key(Key.OID, "enumtypid")
                 .small();
     }

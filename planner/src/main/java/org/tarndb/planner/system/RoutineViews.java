@@ -73,10 +73,10 @@ final class RoutineViews {
                 procs(),
                 aggregates(),
                 view("pg_language", scan -> LANGUAGES.keySet().stream())
-                        .column("oid oid", (String name) -> LANGUAGES.get(name))
-                        .column("lanname name", name -> name)
-                        .column("lanispl bool", name -> name.equals("plpgsql"))
-                        .column("lanpltrusted bool", name -> !name.equals("internal")));
+                        .column("oid", (String name) -> LANGUAGES.get(name))
+                        .column("lanname", name -> name)
+                        .column("lanispl", name -> name.equals("plpgsql"))
+                        .column("lanpltrusted", name -> !name.equals("internal")));
     }
 
     static List<ViewBuilder<?>> inInformationSchema() {
@@ -102,19 +102,19 @@ final class RoutineViews {
                                         .flatMap(functions -> functions.entrySet().stream())
                                         .map(entry -> new Proc(entry.getKey(), entry.getValue(), null)),
                                 scan.selected(RoutineDef.class).map(routine -> new Proc(oid(routine), null, routine))))
-                .column("oid oid", Proc::oid)
-                .column("proname name", either(routine -> routine.name().name(), FunctionInfo::name))
+                .column("oid", Proc::oid)
+                .column("proname", either(routine -> routine.name().name(), FunctionInfo::name))
                 .column(
-                        "pronamespace oid",
+                        "pronamespace",
                         (p, scan) -> p.stored == null
                                 ? scan.objects()
                                         .schemas()
                                         .get(Objects.requireNonNull(p.builtIn).schema())
                                 : scan.schemaOid(p.stored.name()))
-                .column("proowner oid", (p, scan) -> scan.ownerOid(p.stored))
-                .column("prolang oid", stored(routine -> LANGUAGES.get(language(routine)), LANGUAGES.get("internal")))
+                .column("proowner", (p, scan) -> scan.ownerOid(p.stored))
+                .column("prolang", stored(routine -> LANGUAGES.get(language(routine)), LANGUAGES.get("internal")))
                 .column(
-                        "procost float4",
+                        "procost",
                         stored(
                                 routine -> routine.isAggregate()
                                         ? 1.0
@@ -122,59 +122,53 @@ final class RoutineViews {
                                                 routine.attributes().cost()),
                                 1.0))
                 .column(
-                        "prorows float4",
+                        "prorows",
                         stored(routine -> Double.valueOf(routine.attributes().rows()), null))
-                .column("provariadic oid", stored(RoutineViews::variadicOid, 0))
+                .column("provariadic", stored(RoutineViews::variadicOid, 0))
                 .column(
-                        "prokind text",
+                        "prokind",
                         either(
                                 routine -> routine.procedure() ? 'p' : routine.isAggregate() ? 'a' : 'f',
                                 f -> kind(f.name())))
-                .column("prosecdef bool", stored(routine -> routine.attributes().securityDefiner(), false))
+                .column("prosecdef", stored(routine -> routine.attributes().securityDefiner(), false))
+                .column("proleakproof", stored(routine -> routine.attributes().leakproof(), false))
+                .column("proisstrict", stored(routine -> routine.attributes().strict(), null))
+                .column("proretset", either(RoutineDef::returnsSet, FunctionInfo::returnsRows))
                 .column(
-                        "proleakproof bool",
-                        stored(routine -> routine.attributes().leakproof(), false))
-                .column(
-                        "proisstrict bool",
-                        stored(routine -> routine.attributes().strict(), null))
-                .column("proretset bool", either(RoutineDef::returnsSet, FunctionInfo::returnsRows))
-                .column(
-                        "provolatile text",
+                        "provolatile",
                         stored(r -> Character.toLowerCase(volatility(r).name().charAt(0)), null))
                 .column(
-                        "proparallel text",
+                        "proparallel",
                         stored(routine -> routine.attributes().parallel().charAt(0), null))
                 .column(
-                        "pronargs int2",
+                        "pronargs",
                         either(
                                 routine -> routine.inputs().size(),
                                 f -> f.parameters().size()))
+                .column("pronargdefaults", stored(routine -> defaults(routine).size(), 0))
+                .column("prorettype", either(routine -> routine.result().typeOid(), RoutineViews::resultOid))
                 .column(
-                        "pronargdefaults int2",
-                        stored(routine -> defaults(routine).size(), 0))
-                .column("prorettype oid", either(routine -> routine.result().typeOid(), RoutineViews::resultOid))
-                .column(
-                        "proargtypes text",
+                        "proargtypes",
                         either(
                                 RoutineDef::inputOids,
                                 f -> f.parameters().stream()
                                         .map(RoutineViews::typeOid)
                                         .toList()))
-                .column("proallargtypes oid[]", ofParameters(p -> p.mode() != Mode.IN, Parameter::typeOid))
+                .column("proallargtypes", ofParameters(p -> p.mode() != Mode.IN, Parameter::typeOid))
                 .column(
-                        "proargmodes text[]",
+                        "proargmodes",
                         ofParameters(
                                 p -> p.mode() != Mode.IN,
                                 p -> p.mode() == Mode.INOUT
                                         ? "b"
                                         : p.mode().name().substring(0, 1).toLowerCase(Locale.ROOT)))
-                .column("proargnames text[]", ofParameters(p -> !p.name().isEmpty(), Parameter::name))
-                .column("proargdefaults text", stored(r -> PgExpressions.defaults(null, defaults(r)), null))
-                .column("prosrc text", stored(RoutineViews::source, null))
-                .column("prosqlbody text", stored(PgRoutines::sqlBody, null))
-                .column("proconfig text[]", stored(RoutineViews::settings, null))
+                .column("proargnames", ofParameters(p -> !p.name().isEmpty(), Parameter::name))
+                .column("proargdefaults", stored(r -> PgExpressions.defaults(null, defaults(r)), null))
+                .column("prosrc", stored(RoutineViews::source, null))
+                .column("prosqlbody", stored(PgRoutines::sqlBody, null))
+                .column("proconfig", stored(RoutineViews::settings, null))
                 .column(
-                        "proacl text[]",
+                        "proacl",
                         (p, scan) -> p.stored == null ? null : scan.objects().aclItems(ObjectAddress.of(p.stored)))
                 .key(Key.OID, "oid")
                 .key(Key.NAME, "proname");
@@ -309,7 +303,7 @@ final class RoutineViews {
         return addType(view, "type_udt", routine -> routine.procedure() ? null : routine.result())
                 .column("dtd_identifier", routine -> routine.procedure() ? null : "0")
                 .text("routine_body", routine -> language(routine).equals(RoutineDef.SQL) ? "SQL" : "EXTERNAL")
-                .column("routine_definition varchar", (routine, scan) -> owns(routine, scan) ? source(routine) : null)
+                .column("routine_definition", (routine, scan) -> owns(routine, scan) ? source(routine) : null)
                 .text("external_language", routine -> language(routine).toUpperCase(Locale.ROOT))
                 .yesNo("is_deterministic", routine -> volatility(routine) == Volatility.IMMUTABLE)
                 .text(
@@ -329,10 +323,8 @@ final class RoutineViews {
             ViewBuilder<T> view, String prefix, Function<T, @Nullable Parameter> parameter) {
         return view.text("data_type", ViewBuilder.optional(parameter, RoutineViews::dataType))
                 .text(prefix + "_catalog", ViewBuilder.optional(parameter, found -> Catalog.SQL_NAME))
-                .column(
-                        prefix + "_schema name",
-                        (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::schema))
-                .column(prefix + "_name name", (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::name));
+                .column(prefix + "_schema", (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::schema))
+                .column(prefix + "_name", (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::name));
     }
 
     private static String dataType(Parameter parameter) {
@@ -359,7 +351,7 @@ final class RoutineViews {
                                                 0, routine.parameters().size())
                                         .mapToObj(position -> new Argument(routine, position))))
                 .name("specific", argument -> specificName(argument.routine))
-                .column("ordinal_position int4", argument -> argument.position + 1)
+                .column("ordinal_position", argument -> argument.position + 1)
                 .column("dtd_identifier", argument -> Integer.toString(argument.position + 1))
                 .text("parameter_mode", argument -> {
                     Mode mode = argument.parameter().mode();
@@ -372,7 +364,7 @@ final class RoutineViews {
                                 : a.parameter().name());
         return addType(view, "udt", Argument::parameter)
                 .column(
-                        "parameter_default varchar",
+                        "parameter_default",
                         (a, scan) -> owns(a.routine, scan)
                                 ? scan.definitions().defaultOf(a.parameter().value(), null)
                                 : null);
@@ -382,12 +374,12 @@ final class RoutineViews {
         return view(
                         "routine_privileges",
                         scan -> scan.visible(RoutineDef.class).flatMap(routine -> grants(routine, scan)))
-                .column("grantor name", (grant, scan) -> userName(grant.entry.grantor(), scan))
-                .column("grantee name", (grant, scan) -> userName(grant.entry.grantee(), scan))
+                .column("grantor", (grant, scan) -> userName(grant.entry.grantor(), scan))
+                .column("grantee", (grant, scan) -> userName(grant.entry.grantee(), scan))
                 .name("specific", grant -> specificName(grant.routine))
                 .name("routine", grant -> grant.routine.name())
                 .column(
-                        "is_grantable varchar",
+                        "is_grantable",
                         (grant, scan) -> grant.entry.grantable()
                                         || grant.entry.grantee()
                                                 == scan.objects().ownerOf(grant.routine)

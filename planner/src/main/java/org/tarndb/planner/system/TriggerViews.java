@@ -36,43 +36,43 @@ final class TriggerViews {
 
     static ViewBuilder<?> pgTrigger() {
         return view("pg_trigger", scan -> scan.selected().objects().flatMap(scan.objects()::triggersOf))
-                .column("oid oid", PgTrigger::oid)
-                .column("tgrelid oid", t -> TypeOids.ofObject(t.relation().id()))
-                .column("tgname name", t -> t.trigger().name())
-                .column("tgfoid oid", PgTrigger::functionOid)
-                .column("tgtype int2", PgTrigger::type)
-                .column("tgenabled text", t -> t.trigger().mode().name().charAt(0))
-                .column("tgisinternal bool", t -> t.internal() != null)
+                .column("oid", PgTrigger::oid)
+                .column("tgrelid", t -> TypeOids.ofObject(t.relation().id()))
+                .column("tgname", t -> t.trigger().name())
+                .column("tgfoid", PgTrigger::functionOid)
+                .column("tgtype", PgTrigger::type)
+                .column("tgenabled", t -> t.trigger().mode().name().charAt(0))
+                .column("tgisinternal", t -> t.internal() != null)
                 .column(
-                        "tgconstrrelid oid",
+                        "tgconstrrelid",
                         t -> t.trigger().referencedTableId() == 0
                                 ? 0
                                 : TypeOids.ofObject(t.trigger().referencedTableId()))
-                .column("tgconstrindid oid", PgTrigger::indexOid)
-                .column("tgconstraint oid", PgTrigger::constraintOid)
-                .column("tgdeferrable bool", t -> t.trigger().deferral().isDeferrable())
-                .column("tginitdeferred bool", t -> t.trigger().deferral().isInitiallyDeferred())
-                .column("tgnargs int2", t -> t.trigger().arguments().size())
+                .column("tgconstrindid", PgTrigger::indexOid)
+                .column("tgconstraint", PgTrigger::constraintOid)
+                .column("tgdeferrable", t -> t.trigger().deferral().isDeferrable())
+                .column("tginitdeferred", t -> t.trigger().deferral().isInitiallyDeferred())
+                .column("tgnargs", t -> t.trigger().arguments().size())
                 .column(
-                        "tgattr int2vector",
+                        "tgattr",
                         t -> t.trigger().columns().stream()
                                 .map(Integer::longValue)
                                 .toList())
                 .column(
-                        "tgargs bytea",
+                        "tgargs",
                         t -> t.trigger().arguments().stream()
                                 .map(text -> text + '\0')
                                 .collect(Collectors.joining())
                                 .getBytes(StandardCharsets.UTF_8))
                 .column(
-                        "tgqual text",
+                        "tgqual",
                         t -> PgExpressions.tree(
                                 t.relation(),
                                 Stream.ofNullable(t.trigger().condition())
                                         .map(StoredSql::text)
                                         .toList()))
-                .column("tgoldtable name", t -> t.trigger().oldTable())
-                .column("tgnewtable name", t -> t.trigger().newTable())
+                .column("tgoldtable", t -> t.trigger().oldTable())
+                .column("tgnewtable", t -> t.trigger().newTable())
                 .key(Key.OID, "oid")
                 .key(Key.REFERENCED_OID, "tgrelid")
                 .key(Key.OPTIONAL_OID, "tgconstraint");
@@ -97,22 +97,18 @@ final class TriggerViews {
                 .text("event_manipulation", use -> use.item.name())
                 .text("event_object_catalog", use -> Catalog.SQL_NAME)
                 .text("event_object_schema", use -> use.name().schema())
+                .column("event_object_table", use -> use.owner.relation().name().name())
+                .column("action_order", TriggerViews::order)
                 .column(
-                        "event_object_table name",
-                        use -> use.owner.relation().name().name())
-                .column("action_order int4", TriggerViews::order)
-                .column(
-                        "action_condition varchar",
+                        "action_condition",
                         (use, scan) -> scan.services().authorizer().owns(ObjectAddress.of(use.owner.relation()))
                                 ? use.owner.condition(scan.definitions(), false)
                                 : null)
-                .column(
-                        "action_statement varchar",
-                        (use, scan) -> use.owner.action(scan.catalog(), scan.names()::print))
+                .column("action_statement", (use, scan) -> use.owner.action(scan.catalog(), scan.names()::print))
                 .text("action_orientation", use -> use.trigger().level())
                 .text("action_timing", use -> use.trigger().timing().sql())
-                .column("action_reference_old_table name", use -> use.trigger().oldTable())
-                .column("action_reference_new_table name", use -> use.trigger().newTable())
+                .column("action_reference_old_table", use -> use.trigger().oldTable())
+                .column("action_reference_new_table", use -> use.trigger().newTable())
                 .key(Key.NAME, "event_object_table", "trigger_name");
     }
 
@@ -135,10 +131,8 @@ final class TriggerViews {
                 .name("trigger", Use::name)
                 .text("event_object_catalog", use -> Catalog.SQL_NAME)
                 .text("event_object_schema", use -> use.name().schema())
-                .column(
-                        "event_object_table name",
-                        use -> use.owner.relation().name().name())
-                .column("event_object_column name", Use::item)
+                .column("event_object_table", use -> use.owner.relation().name().name())
+                .column("event_object_column", Use::item)
                 .key(Key.NAME, "event_object_table", "trigger_name");
     }
 }

@@ -1,9 +1,5 @@
 package org.tarndb.planner.exec;
 
-import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.Project;
-import org.tarndb.planner.exec.Filter;
-import org.tarndb.planner.exec.ExecutionContext;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

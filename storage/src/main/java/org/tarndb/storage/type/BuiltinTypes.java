@@ -50,8 +50,8 @@ public final class BuiltinTypes {
             SqlType.INTEGER);
 
     private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(\\d{1,9}))?\\)");
-    private static final Pattern UNSUPPORTED = Pattern.compile("point|line|lseg|box|path|polygon|circle"
-+ "|money|(sql)?xml|regdictionary");
+    private static final Pattern UNSUPPORTED =
+            Pattern.compile("point|line|lseg|box|path|polygon|circle" + "|money|(sql)?xml|regdictionary");
 
     static {
         for (TypeKind kind : TypeKind.values()) {

@@ -131,6 +131,7 @@ public record KeyBounds(
             case DATE, TIMESTAMP -> from == TypeKind.DATE || from == TypeKind.TIMESTAMP;
             case CIDR -> from.isNetwork();
             case UNKNOWN -> false;
+            case TEXT -> Casts.isIdentity(value, SqlType.TEXT);
             default -> Casts.isIdentity(value, part.unconstrained());
         };
     }
