@@ -14,7 +14,7 @@ SELECT * FROM pg_statistic;
 --> ERROR 0A000
 SET standard_conforming_strings = off;
 --> ERROR 0A000
-SET datestyle = 'ISO, YMD';
+SET transform_null_equals = on;
 --> ERROR 0A000
 CREATE EXTENSION IF NOT EXISTS "uuid-ossp" WITH SCHEMA public;
 COMMENT ON EXTENSION "uuid-ossp" IS 'UUID functions';

@@ -48,6 +48,7 @@ import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.metrics.Metrics;
+import org.tarndb.storage.type.TextStyle;
 
 /** A JDBC connection backed by one {@link Session}. The package documentation describes thread safety. */
 final class TarnConnection
@@ -666,6 +667,11 @@ final class TarnConnection
 
     ArrayValue.Owner valueOwner() {
         return new ArrayValue.Owner() {
+            @Override
+            public TextStyle style() {
+                return session.style();
+            }
+
             @Override
             public ZoneId zone() {
                 return session.zone();

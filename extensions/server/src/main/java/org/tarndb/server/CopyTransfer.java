@@ -22,6 +22,7 @@ import org.tarndb.server.protocol.ValueWriter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 
 /** The data transfer of one COPY statement. It begins when the statement first uses STDIN or STDOUT, so that earlier errors precede it. */
 final class CopyTransfer {
@@ -107,7 +108,7 @@ final class CopyTransfer {
         public void writeRow(Rows row) throws IOException {
             beginBinaryRow(row.columns().size());
             for (int i = 0; i < row.columns().size(); i++) {
-                ValueWriter.write(out, row.columns().get(i).type(), row.get(i), true, zone);
+                ValueWriter.write(out, row.columns().get(i).type(), row.get(i), true, zone, TextStyle.DEFAULT);
             }
             out.end();
         }

@@ -260,7 +260,7 @@ final class QueryProcessor {
         Parameters values = new Parameters(count);
         for (int i = 0; i < count; i++) {
             SqlType type = ValueReader.transferType(types.get(i));
-            values.set(i, type, ValueReader.read(in, type, binary.test(i), session.zone()));
+            values.set(i, type, ValueReader.read(in, type, binary.test(i), session.zone(), session.style()));
         }
         IntPredicate binaryColumns = readFormats(statement.columns().size());
         in.requireEnd();
@@ -366,7 +366,7 @@ final class QueryProcessor {
             List<ResultColumn> columns = row.columns();
             out.begin('D').int16(columns.size());
             for (int i = 0; i < columns.size(); i++) {
-                ValueWriter.write(out, columns.get(i).type(), row.get(i), portal.isBinary(i), zone);
+                ValueWriter.write(out, columns.get(i).type(), row.get(i), portal.isBinary(i), zone, session.style());
             }
             out.end();
         }

@@ -16,6 +16,7 @@ import org.tarndb.server.protocol.ValueReader;
 import org.tarndb.server.protocol.ValueWriter;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 
 /** Fails for a type that lacks a binary format. The client tests compare the formats with PostgreSQL's. */
 class BinaryFormatTest {
@@ -33,12 +34,12 @@ class BinaryFormatTest {
         MessageMemory memory = new MessageMemory(1 << 20);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         MessageWriter out = new MessageWriter(bytes::write, memory);
-        ValueWriter.write(out.begin('D'), type, value, true, ZoneOffset.UTC);
+        ValueWriter.write(out.begin('D'), type, value, true, ZoneOffset.UTC, TextStyle.DEFAULT);
         out.end();
         out.flush();
         MessageReader in = new MessageReader(new ByteArrayInputStream(bytes.toByteArray())::read, memory);
         in.next("D");
-        Object read = Objects.requireNonNull(ValueReader.read(in, type, true, ZoneOffset.UTC));
+        Object read = Objects.requireNonNull(ValueReader.read(in, type, true, ZoneOffset.UTC, TextStyle.DEFAULT));
         assertEquals(type.format(value, ZoneOffset.UTC), type.format(read, ZoneOffset.UTC));
     }
 }

@@ -22,6 +22,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 
 /** A JDBC array whose elements are in memory. Indexes select items of the first dimension, and always start at 1. */
@@ -30,6 +31,8 @@ public final class ArrayValue implements Array {
     public interface Owner {
         /** Returns the session time zone. */
         ZoneId zone();
+
+        TextStyle style();
 
         ResultSet newResultSet(Rows rows);
     }
@@ -174,6 +177,6 @@ public final class ArrayValue implements Array {
 
     @Override
     public String toString() {
-        return type.format(elements, owner.zone());
+        return type.format(elements, owner.zone(), owner.style());
     }
 }

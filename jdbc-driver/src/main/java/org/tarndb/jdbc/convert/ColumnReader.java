@@ -52,6 +52,7 @@ import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.ZonedTimes;
 
@@ -214,7 +215,11 @@ public final class ColumnReader {
             case CHAR, VARCHAR, TEXT -> (String) rows.getObject(column);
             case SMALLINT, INTEGER, BIGINT -> Long.toString(rows.getLong(column));
             case BOOLEAN -> rows.getBoolean(column) ? "t" : "f";
-            default -> type.format(Objects.requireNonNull(rows.get(column)), zone());
+            default ->
+                type.format(
+                        Objects.requireNonNull(rows.get(column)),
+                        zone(),
+                        owner == null ? TextStyle.DEFAULT : owner.style());
         };
     }
 

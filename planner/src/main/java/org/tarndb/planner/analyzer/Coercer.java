@@ -36,6 +36,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TimeZones;
 import org.tarndb.storage.type.TypeKind;
 
@@ -128,7 +129,9 @@ public final class Coercer {
         }
         literalTypes.put(text, type);
         Expr expr = relativeTime((String) text, type);
-        if (expr == null) {
+        if (expr == null && TextStyle.isAmbiguous((String) text, type)) {
+            expr = new CastExpr(new Literal(SqlType.TEXT, text), type);
+        } else if (expr == null) {
             Object value = Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
             if (!type.dependsOnZone() || hasOffsets((String) text, type, value)) {
                 return new Literal(type, value);

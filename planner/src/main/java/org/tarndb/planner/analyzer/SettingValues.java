@@ -30,7 +30,7 @@ public final class SettingValues {
             throw errorAt(values.get(1), ErrorCode.INVALID_PARAMETER_VALUE, "SET " + name + " takes only one argument");
         }
         if (name.equals("timezone") && values.get(0) instanceof Cast) {
-            throw StatementErrors.unsupported("an interval as a time zone", values.get(0));
+            return "INTERVAL '" + of(name, values.get(0)) + "'";
         }
         StringJoiner list = new StringJoiner(", ");
         for (Expression value : values) {
@@ -83,7 +83,7 @@ public final class SettingValues {
         if (qualifier == null) {
             return text;
         }
-        if (qualifier.start() == qualifier.end()) {
+        if (qualifier.start() == qualifier.end() && !text.contains(":")) {
             return text + " " + qualifier.start();
         }
         return qualifier.start() == IntervalField.MINUTE ? "0:" + text : text;

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.type.TextStyle;
 
 /**
  * A client's connection to a database, with its current transaction and settings.
@@ -134,6 +135,9 @@ public interface Session extends AutoCloseable {
 
     /** Returns the session time zone. */
     ZoneId zone();
+
+    /** Returns the settings that select the text form of values. */
+    TextStyle style();
 
     /** Returns the real path of the database directory, or the address of an in-memory database. */
     String databaseName();

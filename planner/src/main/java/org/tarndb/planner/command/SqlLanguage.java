@@ -1,6 +1,5 @@
 package org.tarndb.planner.command;
 
-import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +19,7 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
+import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.PseudoType;
@@ -149,10 +149,8 @@ public final class SqlLanguage implements RoutineLanguage {
                             try {
                                 boolean found = rows.next();
                                 if (found) {
-                                    results.accept(read(
-                                            rows,
-                                            fields,
-                                            call.context().session().zone()));
+                                    results.accept(
+                                            read(rows, fields, call.context().session()));
                                 }
                                 return found;
                             } catch (TarnException e) {
@@ -187,15 +185,22 @@ public final class SqlLanguage implements RoutineLanguage {
             }
         }
 
-        private @Nullable Object read(Rows rows, boolean fields, ZoneId zone) {
+        private @Nullable Object read(Rows rows, boolean fields, SessionInfo session) {
             SqlType type = routine.result().type();
             if (!fields) {
-                return Casts.assign(rows.get(0), rows.columns().get(0).type(), type, "result", zone);
+                return Casts.assign(
+                        rows.get(0), rows.columns().get(0).type(), type, "result", session.zone(), session.style());
             }
             @Nullable Object[] row = rows.toArray();
             for (int i = 0; i < row.length; i++) {
                 SqlType.Field field = type.fields().get(i);
-                row[i] = Casts.assign(row[i], rows.columns().get(i).type(), field.type(), field.name(), zone);
+                row[i] = Casts.assign(
+                        row[i],
+                        rows.columns().get(i).type(),
+                        field.type(),
+                        field.name(),
+                        session.zone(),
+                        session.style());
             }
             return Arrays.asList(row);
         }

@@ -65,7 +65,8 @@ public final class ColumnConversion implements RowExpression {
 
     /** Returns whether a background job, which knows only the time and the time zone, gets the same results. */
     public boolean isReproducible() {
-        return input.compareTo(Input.CLOCK) <= 0;
+        return input.compareTo(Input.CLOCK) <= 0
+                && !Exprs.contains(expression, part -> context.session().style().affects(part.type()));
     }
 
     /**
@@ -107,7 +108,8 @@ public final class ColumnConversion implements RowExpression {
                 value.type(),
                 column.type(),
                 label,
-                context.session().zone());
+                context.session().zone(),
+                context.session().style());
         return domainCheck == null ? assigned : domainCheck.evaluate(unused -> assigned, new BoundedContext(context));
     }
 }

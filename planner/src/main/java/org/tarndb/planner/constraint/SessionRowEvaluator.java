@@ -98,8 +98,7 @@ public final class SessionRowEvaluator implements RowEvaluator {
                             CheckCondition.catalogOf(evaluation),
                             evaluation.session().searchPath()));
             Object value = ExprCompiler.compile(expr).value(evaluation);
-            values[i] = assembler.assign(
-                    ordinal, value, expr.type(), evaluation.session().zone());
+            values[i] = assembler.assign(ordinal, value, expr.type(), evaluation.session());
         }
         return values;
     }

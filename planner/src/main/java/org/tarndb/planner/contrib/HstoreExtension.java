@@ -1,8 +1,6 @@
 package org.tarndb.planner.contrib;
 
 import java.nio.ByteBuffer;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -221,10 +219,6 @@ public final class HstoreExtension extends BundledExtension {
         return pairs;
     }
 
-    private static ZoneId zone(Arguments a) {
-        return a.type(0).dependsOnZone() ? a.zone() : ZoneOffset.UTC;
-    }
-
     private static Object fromRow(Arguments a) {
         Map<String, @Nullable String> pairs = Hstore.empty();
         List<SqlType.Field> fields = a.type(0).fields();
@@ -233,7 +227,7 @@ public final class HstoreExtension extends BundledExtension {
             Hstore.add(
                     pairs,
                     fields.get(i).name(),
-                    value == null ? null : fields.get(i).type().format(value, zone(a)));
+                    value == null ? null : a.format(fields.get(i).type(), value));
         }
         return pairs;
     }
@@ -252,7 +246,7 @@ public final class HstoreExtension extends BundledExtension {
             row.add(
                     kept
                             ? SqlType.elements(a.value(0)).get(row.size())
-                            : text == null ? null : field.type().parse(text, zone(a)));
+                            : text == null ? null : a.parse(field.type(), text));
         }
         return row;
     }

@@ -49,7 +49,12 @@ public record PointInTime(
         privileges.accept(context.session().services().authorizer());
         Object point = value(context);
         SqlType from = value.outputTypes().get(0);
-        Object converted = Casts.cast(point, from, type(kind), context.session().zone());
+        Object converted = Casts.cast(
+                point,
+                from,
+                type(kind),
+                context.session().zone(),
+                context.session().style());
         if (converted == null) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "argument of " + text + " must not be null");
         }

@@ -11,6 +11,7 @@ import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 
 /** {@code CAST(operand AS type)}, with the semantics of {@link org.tarndb.storage.type.Casts#cast}. */
@@ -46,12 +47,14 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
         private final SqlType from;
         private final SqlType to;
         private final boolean usesZone;
+        private final boolean usesStyle;
 
         CastEvaluator(CastExpr cast, CompiledExpr operand) {
             super(cast);
             this.operand = operand;
             this.from = cast.operand().type();
             this.to = cast.type();
+            this.usesStyle = Casts.dependsOnStyle(from, to);
             this.usesZone = from.dependsOnZone() || to.dependsOnZone();
         }
 
@@ -64,13 +67,14 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
                 return result;
             }
             ZoneId zone = usesZone ? context.session().zone() : ZoneOffset.UTC;
+            TextStyle style = usesStyle ? context.session().style() : TextStyle.DEFAULT;
             for (int row = 0; row < input.size(); row++) {
                 if (row > 0) {
                     context.cancellation().throwIfCancelled(); // One long NUMERIC can take many milliseconds.
                 }
                 int i = input.position(row);
                 Object value = values.get(i);
-                Object converted = Casts.cast(value, from, to, zone);
+                Object converted = Casts.cast(value, from, to, zone, style);
                 if (value != null && converted instanceof String text) {
                     // Each conversion to text can double the length.
                     ResultSize.check(text.length() - from.heapBytes(value));

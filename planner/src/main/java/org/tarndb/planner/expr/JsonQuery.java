@@ -168,7 +168,7 @@ public record JsonQuery(Options options, List<Expr> children, Expr check) implem
             boolean constrained = check.source() instanceof DomainCheck;
             return constrained || type.kind() == TypeKind.JSON || type.kind() == TypeKind.JSONB
                     ? convertJson(PathEvaluator.toJson(item), constrained, call)
-                    : type.parse(PathEvaluator.toText(item, call), zone(call));
+                    : call.parse(type, PathEvaluator.toText(item, call));
         }
 
         private @Nullable Object convertJson(Json value, boolean omitQuotes, Arguments call) {
@@ -179,7 +179,7 @@ public record JsonQuery(Options options, List<Expr> children, Expr check) implem
             if (options.function == QueryFunction.JSON_EXISTS && type.kind() == TypeKind.INTEGER) {
                 return value.equals(new Json.JsonBoolean(true)) ? 1L : 0L;
             }
-            return JsonValues.toSqlKeepingQuotes(value, type, zone(call));
+            return JsonValues.toSqlKeepingQuotes(value, type, call);
         }
 
         private ZoneId zone(Arguments call) {

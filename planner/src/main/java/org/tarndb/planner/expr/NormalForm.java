@@ -6,7 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -100,6 +102,18 @@ public final class NormalForm {
     public static Expr foldCast(CastExpr cast) {
         if (cast.operand().type().equals(cast.type())) {
             return cast.operand();
+        }
+        if (cast.operand() instanceof Literal literal
+                && literal.value() instanceof String text
+                && literal.type().kind().isCharacter()
+                && TextStyle.appliesToInput(cast.type())
+                && !Exprs.dependsOnSession(cast)
+                && !TextStyle.isAmbiguous(text, cast.type())) {
+            try {
+                return new Literal(cast.type(), Casts.cast(text, literal.type(), cast.type()));
+            } catch (TarnException e) {
+                return cast;
+            }
         }
         if (!(cast.operand() instanceof Literal) || Exprs.dependsOnSession(cast)) {
             return cast;

@@ -33,6 +33,11 @@ public record ParameterRef(int index, SqlType type) implements Expr {
         Object value = context.parameters().value(index);
         return value == null || boundType.equals(type)
                 ? value
-                : Casts.cast(value, boundType, type, context.session().zone());
+                : Casts.cast(
+                        value,
+                        boundType,
+                        type,
+                        context.session().zone(),
+                        context.session().style());
     }
 }

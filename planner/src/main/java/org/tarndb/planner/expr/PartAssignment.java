@@ -23,6 +23,7 @@ import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.PersistentList;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 
 /**
  * A copy of a row, an array or a {@code jsonb} value in which one part is replaced.
@@ -106,7 +107,15 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
         Object assign(@Nullable Object old, int level) {
             if (level == steps.size()) {
                 ZoneId zone = usesZone() ? context.session().zone() : ZoneOffset.UTC;
-                return Casts.assign(values[1], children.get(1).type(), steps.get(level - 1).type, label, zone);
+                SqlType from = children.get(1).type();
+                SqlType to = steps.get(level - 1).type;
+                return Casts.assign(
+                        values[1],
+                        from,
+                        to,
+                        label,
+                        zone,
+                        Casts.dependsOnStyle(from, to) ? context.session().style() : TextStyle.DEFAULT);
             }
             Step step = steps.get(level);
             if (step.kind == Kind.JSON_ITEM) {

@@ -13,6 +13,7 @@ import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 
 /**
  * The arguments of a function call, in the internal form that {@link org.tarndb.storage.type} defines. Indexes start at
@@ -140,8 +141,23 @@ public final class Arguments {
 
     /** Returns the text output of an argument of any type. */
     public String print(int index) {
-        SqlType type = type(index);
-        return type.format(value(index), type.dependsOnZone() ? zone() : ZoneOffset.UTC);
+        return format(type(index), value(index));
+    }
+
+    /** Returns the text output of a value. It reads the session only if the type requires it. */
+    public String format(SqlType type, Object value) {
+        return type.format(
+                value,
+                type.dependsOnZone() ? zone() : ZoneOffset.UTC,
+                TextStyle.appliesTo(type) ? context.session().style() : TextStyle.DEFAULT);
+    }
+
+    /** Converts text input to a value. It reads the session only if the type requires it. */
+    public Object parse(SqlType type, String text) {
+        return type.parse(
+                text,
+                type.dependsOnZone() ? zone() : ZoneOffset.UTC,
+                TextStyle.appliesToInput(type) ? context.session().style() : TextStyle.DEFAULT);
     }
 
     public SqlType type(int index) {

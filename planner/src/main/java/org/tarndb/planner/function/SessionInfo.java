@@ -2,18 +2,28 @@ package org.tarndb.planner.function;
 
 import java.time.ZoneId;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.type.TextStyle;
 
 /** The session state that SQL functions can read. */
-public record SessionInfo(String user, SearchPath searchPath, String catalog, ZoneId zone, SessionServices services) {
+public record SessionInfo(
+        String user, SearchPath searchPath, String catalog, ZoneId zone, TextStyle style, SessionServices services) {
+    public SessionInfo(String user, SearchPath searchPath, String catalog, ZoneId zone, SessionServices services) {
+        this(user, searchPath, catalog, zone, TextStyle.DEFAULT, services);
+    }
+
+    public SessionInfo withStyle(TextStyle newStyle) {
+        return new SessionInfo(user, searchPath, catalog, zone, newStyle, services);
+    }
+
     public SessionInfo withSearchPath(SearchPath newPath) {
-        return new SessionInfo(user, newPath, catalog, zone, services);
+        return new SessionInfo(user, newPath, catalog, zone, style, services);
     }
 
     public SessionInfo withUser(String name) {
-        return new SessionInfo(name, searchPath.withUser(name), catalog, zone, services);
+        return new SessionInfo(name, searchPath.withUser(name), catalog, zone, style, services);
     }
 
     public SessionInfo withZone(ZoneId newZone) {
-        return new SessionInfo(user, searchPath, catalog, newZone, services);
+        return new SessionInfo(user, searchPath, catalog, newZone, style, services);
     }
 }

@@ -44,6 +44,7 @@ import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.memory.SessionMemory;
@@ -398,6 +399,11 @@ public final class DefaultSession implements Session {
     @Override
     public String databaseName() {
         return engine.database().name();
+    }
+
+    @Override
+    public TextStyle style() {
+        return settings.info().style();
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 
 /**
  * Plans that are shared by statements that differ only in their literals. Thread-safe.
@@ -129,6 +130,9 @@ final class GenericPlans {
     private static @Nullable Object convert(Object literal, SqlType type, @Nullable SqlType target) {
         if (!(literal instanceof String text)) {
             return literal instanceof Integer number ? (Object) number.longValue() : literal;
+        }
+        if (TextStyle.isAmbiguous(text, type)) {
+            return null;
         }
         try {
             return switch (type.kind()) {

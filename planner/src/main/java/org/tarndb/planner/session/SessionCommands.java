@@ -224,7 +224,12 @@ final class SessionCommands {
                     values.set(
                             i,
                             types.get(i),
-                            Casts.cast(row.get(i), row.columns().get(i).type(), types.get(i), session.zone()));
+                            Casts.cast(
+                                    row.get(i),
+                                    row.columns().get(i).type(),
+                                    types.get(i),
+                                    session.zone(),
+                                    session.style()));
                 }
             }
         }

@@ -2,11 +2,13 @@ package org.tarndb.planner.session;
 
 import static org.tarndb.planner.analyzer.SettingValues.parseBoolean;
 
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,14 +42,22 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.IntervalStyle;
 import org.tarndb.storage.type.RegconfigType;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
+import org.tarndb.storage.type.TextStyle.DateFormat;
+import org.tarndb.storage.type.TextStyle.DateOrder;
 import org.tarndb.storage.type.TimeZones;
 import org.tarndb.txn.schema.OnlineDdl;
 
 /** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
 final class SessionSettings {
-    private static final String BOOLEAN = "on|off|true|false|yes|no|1|0";
     private static final Pattern DURATION = Pattern.compile("(0[0-7]{0,11}|[1-9]\\d{0,9}) *(ms|s|min|h|d|)");
+    private static final Pattern QUOTED_ZONE = Pattern.compile("<[+-][\\d:]+>([+-]?\\d\\d?(:\\d\\d){0,2})");
+    private static final Pattern INTERVAL_ZONE = Pattern.compile("(?i)interval\\s*'([^']*)'");
     /** The milliseconds in each unit, largest first. */
     private static final List<Map.Entry<String, Long>> UNITS = List.of(
             Map.entry("d", 86_400_000L),
@@ -101,6 +112,9 @@ final class SessionSettings {
     private int version;
     private long reservedBytes;
     private SessionInfo info;
+    /** The name of a time zone that was set as an offset. */
+    private @Nullable String offsetName;
+
     private long timeoutNanos;
     private long slowStatementNanos = -1;
     private String textSearchConfig = "pg_catalog.english";
@@ -212,44 +226,20 @@ final class SessionSettings {
     /** Defines the parameters that pg_dump and client libraries set, with the values that match Tarn's behavior. */
     private void defineCompatibilityParameters() {
         define("application_name", "", this::applicationName, text -> applicationName = text);
-        defineStored("bytea_output", "hex", "hex");
-        defineStored("check_function_bodies", "on", BOOLEAN);
         define(
                 "client_encoding",
                 "UTF8",
                 () -> "UTF8",
-                text -> requireSupported("client_encoding", text, "'?(utf[-_]?8|unicode|sql_ascii)'?"));
-        defineStored("client_min_messages", "notice", "debug[1-5]?|log|info|notice|warning|error");
-        define("datestyle", "ISO, MDY", () -> "ISO, MDY", text -> requireSupported("datestyle", text, "iso(, *mdy)?"));
-        defineStored("default_table_access_method", "heap", "heap");
-        defineStored("default_tablespace", "", "|pg_default");
-        defineStored("default_with_oids", "off", "off|false");
-        defineStored("escape_string_warning", "on", BOOLEAN);
-        defineStored("extra_float_digits", "1", "[123]");
-        defineStored("idle_in_transaction_session_timeout", "0", "0");
-        defineStored("intervalstyle", "postgres", "postgres");
-        defineStored("plpgsql.check_asserts", "on", BOOLEAN);
-        defineStored("plpgsql.extra_errors", "none", "none");
-        defineStored("plpgsql.extra_warnings", "none", "none");
-        defineStored("plpgsql.print_strict_params", "off", BOOLEAN);
+                text -> StoredSettings.requireSupported("client_encoding", text, "'?(utf[-_]?8|unicode|sql_ascii)'?"));
+        defineStyleParameters();
         define(
                 "plpgsql.variable_conflict",
                 "error",
                 () -> variableConflict.name().toLowerCase(Locale.ROOT),
                 this::setVariableConflict);
-        defineStored("jit", "off", BOOLEAN);
-        defineStored("maintenance_work_mem", "64MB", "\\d+ *([kmg]b)?");
-        defineStored("max_index_keys", "32", "32");
-        defineStored("password_encryption", "scram-sha-256", "scram-sha-256");
-        defineStored("row_security", "on", BOOLEAN);
 
-        defineStored("standard_conforming_strings", "on", "on|true");
-        defineStored("synchronize_seqscans", "on", BOOLEAN);
         defineConstant("track_counts", "off");
-        defineStored("synchronous_commit", "on", BOOLEAN + "|local");
-        defineStored("transaction_timeout", "0", "0");
 
-        defineStored("xmloption", "content", "content|document");
         defineReadOnly(
                 "in_hot_standby", () -> onOff(!session.engine().database().isLeader()));
         Map.of(
@@ -265,6 +255,65 @@ final class SessionSettings {
                         "180000")
                 .forEach(this::defineConstant);
         session.engine().serverParameters().forEach(this::defineConstant);
+    }
+
+    private void defineStyleParameters() {
+        define("datestyle", "ISO, MDY", this::dateStyle, this::setDateStyle);
+        define(
+                "intervalstyle",
+                "postgres",
+                () -> style().intervals().name().toLowerCase(Locale.ROOT),
+                text -> setStyle(style().withIntervals(parse("IntervalStyle", text, IntervalStyle.values()))));
+        define(
+                "bytea_output",
+                "hex",
+                () -> print(style().bytea()),
+                text -> setStyle(style().withBytea(parse("bytea_output", text, TextStyle.ByteaOutput.values()))));
+        define("extra_float_digits", "1", () -> String.valueOf(style().extraFloatDigits()), text -> {
+            String digits = validate(
+                    "extra_float_digits", text, value -> StoredSettings.parseNumber(value, true, "-15", "3", ""));
+            setStyle(style().withExtraFloatDigits(Integer.parseInt(digits)));
+        });
+    }
+
+    private TextStyle style() {
+        return info.style();
+    }
+
+    private void setStyle(TextStyle style) {
+        info = info.withStyle(style);
+    }
+
+    private String dateStyle() {
+        String format = style().dateFormat().name();
+        return (format.length() == 3
+                        ? format
+                        : format.charAt(0) + print(style().dateFormat()).substring(1)) + ", " + style().dateOrder();
+    }
+
+    /** Sets the format, the field order or both. The German format implies DMY. */
+    private void setDateStyle(String text) {
+        Set<DateFormat> formats = EnumSet.noneOf(DateFormat.class);
+        Set<DateOrder> orders = EnumSet.noneOf(DateOrder.class);
+        TextStyle base = style();
+        for (String word : text.strip().toUpperCase(Locale.ROOT).split("\\s*,\\s*", -1)) {
+            switch (word) {
+                case "ISO", "SQL", "GERMAN" -> formats.add(DateFormat.valueOf(word));
+                case "POSTGRES", "POSTGRESQL" -> formats.add(DateFormat.POSTGRES);
+                case "YMD" -> orders.add(DateOrder.YMD);
+                case "DMY", "EURO", "EUROPEAN" -> orders.add(DateOrder.DMY);
+                case "MDY", "US", "NONEURO", "NONEUROPEAN" -> orders.add(DateOrder.MDY);
+                case "DEFAULT" -> base = TextStyle.DEFAULT;
+                default -> throw invalidValue("DateStyle", text);
+            }
+        }
+        if (formats.size() > 1 || orders.size() > 1) {
+            throw invalidValue("DateStyle", text).withDetail("The specifications conflict.");
+        }
+        DateOrder implied = formats.contains(DateFormat.GERMAN) ? DateOrder.DMY : base.dateOrder();
+        setStyle(style().withDates(
+                        formats.stream().findAny().orElse(base.dateFormat()),
+                        orders.stream().findAny().orElse(implied)));
     }
 
     private void defineConstant(String name, String value) {
@@ -287,22 +336,6 @@ final class SessionSettings {
 
     private void define(String name, String defaultValue, Supplier<String> getter, Consumer<String> setter) {
         parameters.put(name, new Parameter(defaultValue, getter, getter, setter));
-    }
-
-    private void defineStored(String name, String defaultValue, String supported) {
-        define(name, defaultValue, () -> storedValues.getOrDefault(name, defaultValue), text -> {
-            String value = supported.equals(BOOLEAN) ? onOff(parseBoolean(name, text)) : text;
-            requireSupported(name, value, supported);
-            storedValues.put(name, value);
-        });
-    }
-
-    private static void requireSupported(String name, String value, String supported) {
-        if (!value.matches("(?is)" + supported)) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "value \"" + value + "\" of parameter \"" + name + "\" is not supported");
-        }
     }
 
     /** Returns the application name. Thread-safe. */
@@ -370,13 +403,16 @@ final class SessionSettings {
     }
 
     List<String> names() {
-        return List.copyOf(parameters.keySet());
+        return Stream.concat(parameters.keySet().stream(), StoredSettings.names().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     @Nullable
     String get(String name) {
         Parameter parameter = parameters.get(name);
-        Extension.Setting added = parameter == null && name.contains(".") ? AvailableExtension.setting(name) : null;
+        Extension.Setting added = parameter == null ? declared(name) : null;
         return parameter != null ? parameter.getter.get() : added == null ? null : added.defaultValue();
     }
 
@@ -392,7 +428,7 @@ final class SessionSettings {
     /** Executes SET, SET LOCAL or RESET. A rollback undoes the change, except for {@code autocommit} and durability. */
     void setInTransaction(String name, @Nullable String value, boolean local) {
         if (name.equals("all") && value == null) {
-            names().stream()
+            List.copyOf(parameters.keySet()).stream()
                     .filter(other -> !isTransactionMode(other) && !readOnly.contains(other))
                     .filter(other -> !other.matches("role|session_authorization"))
                     .forEach(other -> setInTransaction(other, null, false));
@@ -563,31 +599,41 @@ final class SessionSettings {
         }
         version++;
         snapshot = null;
-        if (name.contains(".") && !parameters.containsKey(name) && parameters.size() < MAX_CUSTOM_PARAMETERS) {
-            defineCustom(name);
+        if (!parameters.containsKey(name)
+                && (StoredSettings.find(name) != null
+                        || (name.contains(".") && parameters.size() < MAX_CUSTOM_PARAMETERS))) {
+            defineStored(name);
         }
         Parameter parameter = parameters.get(name);
         if (parameter == null) {
             throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
-                    .withHint(Suggestions.didYouMean(name, parameters.keySet()));
+                    .withHint(Suggestions.didYouMean(name, names()));
         }
         return parameter;
     }
 
-    /** Defines a parameter with a prefix, which accepts any value unless it belongs to an extension. */
-    private void defineCustom(String name) {
-        Extension.Setting added = AvailableExtension.setting(name);
-        if (added == null) {
-            defineStored(name, "", ".*");
-            return;
+    private static Extension.@Nullable Setting declared(String name) {
+        Extension.Setting stored = StoredSettings.find(name);
+        return stored == null && name.contains(".") ? AvailableExtension.setting(name) : stored;
+    }
+
+    /** Defines a stored parameter on its first assignment. An undeclared parameter accepts any value. */
+    private void defineStored(String name) {
+        Extension.Setting setting =
+                Objects.requireNonNullElse(declared(name), new Extension.Setting(name, "", text -> text));
+        define(
+                name,
+                setting.defaultValue(),
+                () -> storedValues.getOrDefault(name, setting.defaultValue()),
+                text -> storedValues.put(name, validate(name, text, setting.parser())));
+    }
+
+    private static String validate(String name, String text, UnaryOperator<String> parser) {
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException e) {
+            throw invalidValue(name, text).withDetail(e.getMessage());
         }
-        define(name, added.defaultValue(), () -> storedValues.getOrDefault(name, added.defaultValue()), text -> {
-            try {
-                storedValues.put(name, added.parser().apply(text));
-            } catch (IllegalArgumentException e) {
-                throw invalidValue(name, text).withDetail(e.getMessage());
-            }
-        });
     }
 
     private void setSlowStatementThreshold(String text) {
@@ -634,19 +680,44 @@ final class SessionSettings {
         }
     }
 
-    /** Sets the time zone, to the JVM's default for {@code LOCAL}. A plain number is in hours east of UTC. */
+    /** Sets the time zone, to the JVM's default for {@code LOCAL}. Hours and intervals are east of UTC. */
     private void setTimeZone(String text) {
-        ZoneId zone;
+        Matcher quoted = QUOTED_ZONE.matcher(text);
+        Matcher interval = INTERVAL_ZONE.matcher(text);
         if (text.matches("[+-]?(0?\\d|1[0-5])(\\.\\d+)?")) {
-            zone = ZoneOffset.ofTotalSeconds((int) (Double.parseDouble(text) * 3600));
+            setOffset((long) (Double.parseDouble(text) * 3600));
+        } else if (interval.matches()) {
+            Interval offset = (Interval) SqlType.INTERVAL.parse(interval.group(1), ZoneOffset.UTC);
+            if (offset.months() != 0 || offset.days() != 0) {
+                throw invalidValue("TimeZone", text).withDetail("The interval must not contain months or days.");
+            }
+            setOffset(offset.micros() / DateTimes.MICROS_PER_SECOND);
+        } else if (quoted.matches()) {
+            long seconds = ((Interval) SqlType.INTERVAL.parse(quoted.group(1), ZoneOffset.UTC)).micros()
+                    / DateTimes.MICROS_PER_SECOND;
+            setOffset(quoted.group(1).contains(":") ? -seconds : -3600 * seconds);
         } else {
-            zone = text.equalsIgnoreCase("LOCAL") ? ZoneId.systemDefault() : TimeZones.forSession(text);
+            info = info.withZone(text.equalsIgnoreCase("LOCAL") ? ZoneId.systemDefault() : TimeZones.forSession(text));
+            offsetName = null;
         }
-        info = info.withZone(zone);
+    }
+
+    private void setOffset(long seconds) {
+        if (Math.abs(seconds) > ZoneOffset.MAX.getTotalSeconds()) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "time zone offsets of more than 18 hours are not supported");
+        }
+        info = info.withZone(ZoneOffset.ofTotalSeconds((int) seconds));
+        String digits = LocalTime.ofSecondOfDay(Math.abs(seconds)).toString().replaceFirst("^(..):00$", "$1");
+        offsetName =
+                seconds > 0 ? "<+" + digits + ">-" + digits : seconds < 0 ? "<-" + digits + ">+" + digits : "<+00>-00";
     }
 
     /** Returns text that denotes the same zone in SET, where offsets have POSIX signs. */
     private String timeZone() {
+        if (offsetName != null) {
+            return offsetName;
+        }
         ZoneId zone = info.zone();
         if (zone.equals(ZoneOffset.UTC)) {
             return "UTC";

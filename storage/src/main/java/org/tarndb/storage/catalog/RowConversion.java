@@ -20,6 +20,7 @@ import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -95,7 +96,8 @@ public final class RowConversion {
                             valueType == null ? before.columns().get(ordinal).type() : valueType,
                             column.type(),
                             label,
-                            zone);
+                            zone,
+                            TextStyle.DEFAULT);
                 }
                 for (int i = 0; checksNulls && i < values.length; i++) {
                     if (values[i] == null && !after.columns().get(i).nullable()) {

@@ -21,6 +21,7 @@ final class ArrayParser {
     private final String text;
     private final SqlType elementType;
     private final ZoneId zone;
+    private final TextStyle style;
     private final Matcher element;
     private final ArrayBuilder values;
 
@@ -30,10 +31,11 @@ final class ArrayParser {
     private int dimensions;
     private int position;
 
-    ArrayParser(String text, SqlType elementType, ZoneId zone) {
+    ArrayParser(String text, SqlType elementType, ZoneId zone, TextStyle style) {
         this.text = text;
         this.elementType = elementType;
         this.zone = zone;
+        this.style = style;
         this.element = ELEMENT.matcher(text);
         this.values = new ArrayBuilder(elementType);
         Arrays.fill(lengths, -1);
@@ -103,7 +105,7 @@ final class ArrayParser {
         String unquoted = element.group(2);
         String content =
                 ESCAPE.matcher(unquoted != null ? unquoted : element.group(1)).replaceAll("$1");
-        return "null".equalsIgnoreCase(unquoted) ? null : elementType.input(content, zone);
+        return "null".equalsIgnoreCase(unquoted) ? null : elementType.input(content, zone, style);
     }
 
     private void skipSpaces() {

@@ -76,8 +76,13 @@ final class ArrayType extends NestedType {
 
     @Override
     Object input(String text, ZoneId zone) {
+        return input(text, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    Object input(String text, ZoneId zone, TextStyle style) {
         if (!isVector) {
-            return new ArrayParser(text, element, zone).parse();
+            return new ArrayParser(text, element, zone, style).parse();
         }
         ArrayBuilder values = new ArrayBuilder(element);
         Pattern.compile("\\S+").matcher(text).results().forEach(word -> values.add(element.input(word.group(), zone)));
@@ -86,6 +91,11 @@ final class ArrayType extends NestedType {
 
     @Override
     public String format(Object value, ZoneId zone) {
+        return format(value, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone, TextStyle style) {
         if (isVector) {
             return elements(value).stream().map(String::valueOf).collect(Collectors.joining(" "));
         }
@@ -94,20 +104,20 @@ final class ArrayType extends NestedType {
         if (IntStream.range(0, shape.dimensions()).anyMatch(i -> shape.lower(i) != 1)) {
             text.append(shape).append('=');
         }
-        appendItems(text, value, zone);
+        appendItems(text, value, zone, style);
         return text.toString();
     }
 
-    private void appendItems(StringBuilder text, Object array, ZoneId zone) {
+    private void appendItems(StringBuilder text, Object array, ZoneId zone, TextStyle style) {
         boolean nested = ArrayShape.of(array).dimensions() > 1;
         String separator = "";
         text.append('{');
         for (Object item : ArrayShape.items(array)) {
             text.append(separator);
             if (item != null && nested) {
-                appendItems(text, item, zone);
+                appendItems(text, item, zone, style);
             } else {
-                text.append(item == null ? "NULL" : quote(element.format(item, zone)));
+                text.append(item == null ? "NULL" : quote(element.format(item, zone, style)));
             }
             separator = ",";
         }

@@ -53,7 +53,23 @@ final class ByteaType extends SqlType {
 
     @Override
     public String format(Object value, ZoneId zone) {
-        return HEX_PREFIX + HexFormat.of().formatHex((byte[]) value);
+        return format(value, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone, TextStyle style) {
+        if (style.bytea() == TextStyle.ByteaOutput.HEX) {
+            return HEX_PREFIX + HexFormat.of().formatHex((byte[]) value);
+        }
+        StringBuilder text = new StringBuilder();
+        for (byte b : (byte[]) value) {
+            if (b >= ' ' && b <= '~') {
+                ResultSize.append(text, b == '\\' ? "\\\\" : Character.toString(b));
+            } else {
+                ResultSize.append(text, "\\" + (b >> 6 & 3) + (b >> 3 & 7) + (b & 7));
+            }
+        }
+        return text.toString();
     }
 
     @Override

@@ -2,6 +2,8 @@ package org.tarndb.storage.type;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -54,12 +56,29 @@ public final class Casts {
      * @throws TarnException CANNOT_COERCE if the cast does not exist; a data exception if the value is not convertible
      */
     public static @Nullable Object cast(@Nullable Object value, SqlType from, SqlType to, ZoneId zone) {
-        return apply(value, from, to, zone, true);
+        return cast(value, from, to, zone, TextStyle.DEFAULT);
+    }
+
+    /** Performs an explicit cast in which text has a session's style. */
+    public static @Nullable Object cast(
+            @Nullable Object value, SqlType from, SqlType to, ZoneId zone, TextStyle style) {
+        return apply(value, from, to, zone, style, true);
+    }
+
+    /** Returns whether the result of a cast may depend on the {@link TextStyle}. */
+    public static boolean dependsOnStyle(SqlType from, SqlType to) {
+        if (from instanceof NestedType source && to instanceof NestedType target) {
+            List<SqlType> sources = source.children().toList();
+            List<SqlType> targets = target.children().toList();
+            return IntStream.range(0, Math.min(sources.size(), targets.size()))
+                    .anyMatch(i -> dependsOnStyle(sources.get(i), targets.get(i)));
+        }
+        return isText(to) ? TextStyle.appliesTo(from) : isText(from) && TextStyle.appliesToInput(to);
     }
 
     /** Converts a value for storage in a column, with UTC as the session time zone. */
     public static @Nullable Object assign(@Nullable Object value, SqlType from, SqlType to, String column) {
-        return assign(value, from, to, column, ZoneOffset.UTC);
+        return assign(value, from, to, column, ZoneOffset.UTC, TextStyle.DEFAULT);
     }
 
     /**
@@ -69,27 +88,46 @@ public final class Casts {
      * @throws TarnException STRING_TOO_LONG if the value does not fit, or any error of a cast
      */
     public static @Nullable Object assign(
-            @Nullable Object value, SqlType from, SqlType to, String column, ZoneId zone) {
+            @Nullable Object value, SqlType from, SqlType to, String column, ZoneId zone, TextStyle style) {
         try {
-            return apply(value, from, to, zone, false);
+            return apply(value, from, to, zone, style, false);
         } catch (TarnException e) {
             throw e.wrap(e.code(), e.primaryMessage() + " in column \"" + column + "\"");
         }
     }
 
-    /** Converts a value for storage in a variable, like {@link #assign(Object, SqlType, SqlType, String, ZoneId)}. */
+    /** Converts a value for storage in a variable, like {@link #assign(Object, SqlType, SqlType, String)}. */
     public static @Nullable Object assign(@Nullable Object value, SqlType from, SqlType to, ZoneId zone) {
-        return apply(value, from, to, zone, false);
+        return assign(value, from, to, zone, TextStyle.DEFAULT);
+    }
+
+    /** Converts a value for storage in a variable, with text in a session's style. */
+    public static @Nullable Object assign(
+            @Nullable Object value, SqlType from, SqlType to, ZoneId zone, TextStyle style) {
+        return apply(value, from, to, zone, style, false);
     }
 
     private static @Nullable Object apply(
-            @Nullable Object value, SqlType from, SqlType to, ZoneId zone, boolean truncate) {
+            @Nullable Object value, SqlType from, SqlType to, ZoneId zone, TextStyle style, boolean truncate) {
         // A client can supply a CHAR(n) value that is not padded yet.
         if (value == null || (from.equals(to) && to.kind() != TypeKind.CHAR)) {
             return value;
         }
-        Object converted = convert(value, from, to, zone);
+        Object converted = convert(value, from, to, zone, style);
         return converted == null ? null : to.constrain(converted, truncate);
+    }
+
+    private static @Nullable Object convert(Object value, SqlType from, SqlType to, ZoneId zone, TextStyle style) {
+        if (style.equals(TextStyle.DEFAULT) || !dependsOnStyle(from, to)) {
+            return convert(value, from, to, zone);
+        }
+        if (from instanceof NestedType source && to instanceof NestedType target) {
+            return target.mapWithinLimit(
+                    value, (item, i) -> convert(item, source.typeAt(i), target.typeAt(i), zone, style));
+        }
+        return isText(to)
+                ? convert(from.format(value, zone, style), SqlType.TEXT, to, zone)
+                : to.input((String) value, zone, style);
     }
 
     /** Converts a value without applying the target's modifiers. */

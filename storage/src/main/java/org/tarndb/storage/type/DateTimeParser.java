@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TextStyle.DateOrder;
 
-/** A single-use parser for dates and times. It follows appendix B.1 of the PostgreSQL manual, with DateStyle MDY. */
+/** A single-use parser for dates and times. It follows appendix B.1 of the PostgreSQL manual. */
 final class DateTimeParser {
     private static final int MAX_LENGTH = 200;
     private static final int MAX_OFFSET_HOURS = 15;
@@ -43,6 +44,7 @@ final class DateTimeParser {
 
     private final String text;
     private final SqlType type;
+    private final DateOrder order;
     private final String input;
     private final Matcher token;
     private int position;
@@ -57,7 +59,8 @@ final class DateTimeParser {
     private @Nullable ZoneId zone;
     private @Nullable String zoneName;
 
-    DateTimeParser(String text, SqlType type) {
+    DateTimeParser(String text, SqlType type, DateOrder order) {
+        this.order = order;
         this.text = text;
         this.type = type;
         this.input = text.trim().toLowerCase(Locale.ROOT);
@@ -259,7 +262,9 @@ final class DateTimeParser {
 
     private long epochDay() {
         require(hasDate());
-        String yearDigits = numbers.remove(yearFirst || numbers.get(0).length() > 2 ? 0 : numbers.size() - 1);
+        yearFirst |= numbers.get(0).length() > 2
+                || (order == DateOrder.YMD && (month == null || numbers.get(1).length() <= 2));
+        String yearDigits = numbers.remove(yearFirst ? 0 : numbers.size() - 1);
         int year = Integer.parseInt(yearDigits);
         if (yearDigits.length() <= 2 && !beforeChrist) {
             year += year < 70 ? 2000 : 1900;
@@ -267,7 +272,9 @@ final class DateTimeParser {
         if (year == 0) {
             throw fieldOutOfRange();
         }
-        int monthNumber = month != null ? month.getValue() : Integer.parseInt(numbers.remove(0));
+        int monthNumber = month != null
+                ? month.getValue()
+                : Integer.parseInt(numbers.remove(order == DateOrder.DMY && !yearFirst ? 1 : 0));
         return DateTimes.checkDay(
                 LocalDate.of(beforeChrist ? 1 - year : year, monthNumber, Integer.parseInt(numbers.get(0)))
                         .toEpochDay());

@@ -5,6 +5,9 @@ import static org.tarndb.storage.type.DateTimes.MICROS_PER_DAY;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.Locale;
+import org.tarndb.storage.type.TextStyle.DateFormat;
+import org.tarndb.storage.type.TextStyle.DateOrder;
 
 /** The DATE, TIME, TIMESTAMP and TIMESTAMP WITH TIME ZONE types. */
 final class DateTimeType extends LongType {
@@ -17,9 +20,14 @@ final class DateTimeType extends LongType {
 
     @Override
     Object input(String text, ZoneId zone) {
+        return input(text, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    Object input(String text, ZoneId zone, TextStyle style) {
         LocalDateTime plain = kind() == TypeKind.TIME ? null : DateTimeParser.parsePlain(text);
         if (plain == null) {
-            return new DateTimeParser(text, this).parse(zone);
+            return new DateTimeParser(text, this, style.dateOrder()).parse(zone);
         }
         if (kind() == TypeKind.DATE) {
             return plain.toLocalDate().toEpochDay();
@@ -30,6 +38,11 @@ final class DateTimeType extends LongType {
 
     @Override
     public String format(Object value, ZoneId zone) {
+        return format(value, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone, TextStyle style) {
         long number = (Long) value;
         if (kind() == TypeKind.TIME) {
             return DateTimes.formatTime(number);
@@ -38,19 +51,51 @@ final class DateTimeType extends LongType {
             return number < 0 ? "-infinity" : "infinity";
         }
         if (kind() == TypeKind.DATE) {
-            return formatDate(number, "");
+            return formatDate(LocalDate.ofEpochDay(number), "", style);
         }
         long local = dependsOnZone() ? DateTimes.toLocal(number, zone) : number;
         String time = " " + DateTimes.formatTime(Math.floorMod(local, MICROS_PER_DAY));
-        return formatDate(
-                DateTimes.timestampToDate(local), dependsOnZone() ? time + formatOffset(local - number) : time);
+        LocalDate date = LocalDate.ofEpochDay(DateTimes.timestampToDate(local));
+        String offset = !dependsOnZone()
+                ? ""
+                : style.dateFormat() == DateFormat.ISO
+                        ? formatOffset(local - number)
+                        : " "
+                                + TimeZones.abbreviation(
+                                        DateTimes.toInstant(number).atZone(zone));
+        if (style.dateFormat() != DateFormat.POSTGRES) {
+            return formatDate(date, time + offset, style);
+        }
+        String month = abbreviate(date.getMonth());
+        String day = DateTimes.pad(date.getDayOfMonth(), 2);
+        return abbreviate(date.getDayOfWeek()) + " "
+                + (style.dateOrder() == DateOrder.DMY ? day + " " + month : month + " " + day)
+                + time + " " + year(date) + offset + era(date);
     }
 
-    private static String formatDate(long epochDay, String time) {
-        LocalDate date = LocalDate.ofEpochDay(epochDay);
-        int year = date.getYear();
-        return DateTimes.pad(year > 0 ? year : 1 - year, 4) + "-" + DateTimes.pad(date.getMonthValue(), 2) + "-"
-                + DateTimes.pad(date.getDayOfMonth(), 2) + time + (year > 0 ? "" : " BC");
+    private static String formatDate(LocalDate date, String time, TextStyle style) {
+        String month = DateTimes.pad(date.getMonthValue(), 2);
+        String day = DateTimes.pad(date.getDayOfMonth(), 2);
+        boolean dayFirst = style.dateOrder() == DateOrder.DMY;
+        String text = switch (style.dateFormat()) {
+            case ISO -> year(date) + "-" + month + "-" + day;
+            case GERMAN -> day + "." + month + "." + year(date);
+            case SQL -> (dayFirst ? day + "/" + month : month + "/" + day) + "/" + year(date);
+            case POSTGRES -> (dayFirst ? day + "-" + month : month + "-" + day) + "-" + year(date);
+        };
+        return text + time + era(date);
+    }
+
+    private static String year(LocalDate date) {
+        return DateTimes.pad(date.getYear() > 0 ? date.getYear() : 1 - date.getYear(), 4);
+    }
+
+    private static String era(LocalDate date) {
+        return date.getYear() > 0 ? "" : " BC";
+    }
+
+    private static String abbreviate(Enum<?> name) {
+        return name.name().charAt(0) + name.name().substring(1, 3).toLowerCase(Locale.ROOT);
     }
 
     static String formatOffset(long micros) {

@@ -3,6 +3,7 @@ package org.tarndb.storage.type;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.ZoneId;
 import java.util.Locale;
 
@@ -27,9 +28,13 @@ final class FloatType extends SqlType {
         return value == 0 && text.trim().startsWith("-") ? -0.0 : value;
     }
 
-    /** Prints the shortest text that identifies the value. Before Java 19, {@code Double.toString} can be longer. */
     @Override
     public String format(Object value, ZoneId zone) {
+        return format(value, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone, TextStyle style) {
         double number = (Double) value;
         if (!Double.isFinite(number)) {
             return value.toString();
@@ -37,6 +42,21 @@ final class FloatType extends SqlType {
         if (value.equals(-0.0)) {
             return "-0";
         }
+        int precision = Math.max(1, Numbers.significantDigits(this) + Math.min(0, style.extraFloatDigits()));
+        BigDecimal digits = style.extraFloatDigits() > 0
+                ? shortest(number)
+                : new BigDecimal(number)
+                        .round(new MathContext(precision, RoundingMode.HALF_EVEN))
+                        .stripTrailingZeros();
+        int exponent = digits.precision() - digits.scale() - 1;
+        if (exponent >= MIN_PLAIN_EXPONENT && exponent < precision) {
+            return digits.toPlainString();
+        }
+        return digits.scaleByPowerOfTen(-exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
+    }
+
+    /** Returns the fewest digits that identify the value. Before Java 19, {@code Double.toString} can be longer. */
+    private BigDecimal shortest(double number) {
         BigDecimal digits = new BigDecimal(
                         single ? NumberOutput.toString((float) number, true) : NumberOutput.toString(number, true))
                 .stripTrailingZeros();
@@ -44,11 +64,7 @@ final class FloatType extends SqlType {
             BigDecimal shorter = digits.round(new MathContext(1)); // Java never prints fewer than two digits.
             digits = (single ? shorter.floatValue() : shorter.doubleValue()) == number ? shorter : digits;
         }
-        int exponent = digits.precision() - digits.scale() - 1;
-        if (exponent >= MIN_PLAIN_EXPONENT && exponent < Numbers.significantDigits(this)) {
-            return digits.toPlainString();
-        }
-        return digits.scaleByPowerOfTen(-exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
+        return digits;
     }
 
     @Override

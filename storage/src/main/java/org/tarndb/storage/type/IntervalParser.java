@@ -49,12 +49,16 @@ final class IntervalParser {
 
     private final String text;
     private final IntervalType type;
+    /** Whether a leading minus sign applies to all fields, as in the SQL standard. */
+    private final boolean allNegative;
+
     private final Set<Unit> seen = EnumSet.noneOf(Unit.class);
     private int months;
     private int days;
     private long micros;
 
-    IntervalParser(String text, IntervalType type) {
+    IntervalParser(String text, IntervalType type, IntervalStyle style) {
+        this.allNegative = style == IntervalStyle.SQL_STANDARD && text.matches("(?s)[\\s@]*-(?!.*(?<!\\d)[+-]).*");
         this.text = text;
         this.type = type;
     }
@@ -142,6 +146,7 @@ final class IntervalParser {
     private void add(String number, Unit unit) {
         require(seen.add(unit));
         BigDecimal amount = new BigDecimal(number.replace(" ", "")).multiply(BigDecimal.valueOf(unit.size));
+        amount = allNegative ? amount.abs().negate() : amount;
         switch (unit) {
             case YEAR, DECADE, CENTURY, MILLENNIUM -> addMonths(amount.setScale(0, RoundingMode.HALF_EVEN));
             case MONTH -> addMonths(amount);

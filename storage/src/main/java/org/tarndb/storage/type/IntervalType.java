@@ -23,7 +23,17 @@ final class IntervalType extends SqlType {
 
     @Override
     Object input(String text, ZoneId zone) {
-        return new IntervalParser(text, this).parse();
+        return input(text, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    Object input(String text, ZoneId zone, TextStyle style) {
+        return new IntervalParser(text, this, style.intervals()).parse();
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone, TextStyle style) {
+        return style.intervals().format((Interval) value);
     }
 
     @Override

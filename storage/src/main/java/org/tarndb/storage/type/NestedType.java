@@ -20,7 +20,7 @@ abstract class NestedType extends SqlType {
     abstract Stream<SqlType> children();
 
     @FunctionalInterface
-    private interface ElementMapper {
+    interface ElementMapper {
         @Nullable
         Object apply(Object element, int position);
     }
@@ -34,7 +34,7 @@ abstract class NestedType extends SqlType {
     }
 
     /** Maps elements to values of this type, which may be much larger. */
-    private List<@Nullable Object> mapWithinLimit(Object value, ElementMapper mapper) {
+    List<@Nullable Object> mapWithinLimit(Object value, ElementMapper mapper) {
         long[] bytes = {0};
         return mapNonNull(value, (element, position) -> {
             Object mapped = mapper.apply(element, position);

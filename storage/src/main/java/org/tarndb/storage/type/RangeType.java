@@ -98,18 +98,25 @@ public final class RangeType extends SqlType {
 
     @Override
     Object input(String text, ZoneId zone) {
-        Parser parser = new Parser(text, zone);
+        return input(text, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    Object input(String text, ZoneId zone, TextStyle style) {
+        Parser parser = new Parser(text, zone, style);
         return isMultirange() ? parser.multirange() : parser.range(true);
     }
 
     private final class Parser {
         private final String text;
         private final ZoneId zone;
+        private final TextStyle style;
         private int at;
 
-        Parser(String text, ZoneId zone) {
+        Parser(String text, ZoneId zone, TextStyle style) {
             this.text = text;
             this.zone = zone;
+            this.style = style;
         }
 
         Multirange multirange() {
@@ -149,7 +156,7 @@ public final class RangeType extends SqlType {
         }
 
         private @Nullable Object value(@Nullable String bound) {
-            return bound == null ? null : subtype.parse(bound, zone);
+            return bound == null ? null : subtype.parse(bound, zone, style);
         }
 
         private boolean accept(String token) {
@@ -176,11 +183,16 @@ public final class RangeType extends SqlType {
 
     @Override
     public String format(Object value, ZoneId zone) {
+        return format(value, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone, TextStyle style) {
         List<Cut> cuts = ((Multirange) value).cuts();
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < cuts.size(); i++) {
             Cut cut = cuts.get(i);
-            String bound = cut.value() == null ? "" : subtype.format(cut.value(), zone);
+            String bound = cut.value() == null ? "" : subtype.format(cut.value(), zone, style);
             text.append(i == 0 ? "" : ",");
             text.append(i % 2 == 1 ? "" : cut.value() == null || cut.after() ? "(" : "[");
             // A space is the only special character that the subtypes print.

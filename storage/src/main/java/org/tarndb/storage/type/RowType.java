@@ -63,6 +63,11 @@ final class RowType extends NestedType {
 
     @Override
     Object input(String text, ZoneId zone) {
+        return input(text, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    Object input(String text, ZoneId zone, TextStyle style) {
         if (definition == null) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "input of anonymous composite types is not supported");
@@ -76,7 +81,7 @@ final class RowType extends NestedType {
             int start = at;
             at = readField(text, start, ",)", content);
             require(at < text.length(), text, "Unexpected end of input.");
-            values.add(at == start ? null : field.type().parse(content.toString(), zone));
+            values.add(at == start ? null : field.type().parse(content.toString(), zone, style));
         }
         require(text.startsWith(")", at), text, "Too many columns.");
         require(skipSpaces(text, at + 1) == text.length(), text, "Junk after right parenthesis.");
@@ -119,12 +124,17 @@ final class RowType extends NestedType {
 
     @Override
     public String format(Object value, ZoneId zone) {
+        return format(value, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone, TextStyle style) {
         StringBuilder text = new StringBuilder("(");
         for (int i = 0; i < fields.size(); i++) {
             Object field = elements(value).get(i);
             text.append(i == 0 ? "" : ",");
             // Each level of nesting doubles the quotes.
-            ResultSize.append(text, field == null ? "" : quote(typeAt(i).format(field, zone)));
+            ResultSize.append(text, field == null ? "" : quote(typeAt(i).format(field, zone, style)));
         }
         return text.append(')').toString();
     }

@@ -335,12 +335,26 @@ public abstract class SqlType {
         return constrain(input(text, zone), false);
     }
 
+    /** Converts text as {@link #parse(String, ZoneId)} does, in a session's style. */
+    public final Object parse(String text, ZoneId zone, TextStyle style) {
+        return constrain(input(text, zone, style), false);
+    }
+
     /** Converts text to a value, ignoring the modifiers. */
     abstract Object input(String text, ZoneId zone);
+
+    Object input(String text, ZoneId zone, TextStyle style) {
+        return input(text, zone);
+    }
 
     /** Returns PostgreSQL's text form of a value, which {@link #parse} accepts. */
     public String format(Object value, ZoneId zone) {
         return value.toString();
+    }
+
+    /** Returns the text form of a value in a session's style. */
+    public String format(Object value, ZoneId zone, TextStyle style) {
+        return format(value, zone);
     }
 
     /** Returns whether the text form depends on the session time zone. */

@@ -22,7 +22,7 @@ final class ZonedTimeType extends LongType {
 
     @Override
     Object input(String text, ZoneId zone) {
-        return new DateTimeParser(text, this).parse(zone);
+        return new DateTimeParser(text, this, TextStyle.DateOrder.MDY).parse(zone);
     }
 
     @Override

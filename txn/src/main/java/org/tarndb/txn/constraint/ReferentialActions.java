@@ -1,7 +1,6 @@
 package org.tarndb.txn.constraint;
 
 import java.nio.ByteBuffer;
-import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -285,8 +284,7 @@ final class ReferentialActions {
             ColumnDef column = table.columns().get(mapping.key().columns().get(i));
             SqlType from = mapping.referencedType(i);
             if (value != null && !from.equals(column.type())) {
-                values[i] =
-                        Casts.assign(value, from, column.type(), table.name() + "." + column.name(), ZoneOffset.UTC);
+                values[i] = Casts.assign(value, from, column.type(), table.name() + "." + column.name());
             }
         }
         return values;

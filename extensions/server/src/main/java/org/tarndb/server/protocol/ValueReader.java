@@ -16,6 +16,7 @@ import org.tarndb.storage.type.Multirange;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
@@ -38,12 +39,12 @@ public final class ValueReader {
     }
 
     /** Reads the length and the bytes of a value. Returns null for SQL NULL. */
-    public static @Nullable Object read(MessageReader in, SqlType type, boolean binary, ZoneId zone) {
+    public static @Nullable Object read(MessageReader in, SqlType type, boolean binary, ZoneId zone, TextStyle style) {
         int length = in.int32();
         if (length == -1) {
             return null;
         }
-        return binary ? decode(in.slice(length), type, zone) : type.parse(in.text(length), zone);
+        return binary ? decode(in.slice(length), type, zone) : type.parse(in.text(length), zone, style);
     }
 
     /** Decodes a binary value that fills the buffer. */
@@ -204,7 +205,8 @@ public final class ValueReader {
                     field.type().unconstrained(),
                     field.type(),
                     field.name(),
-                    zone));
+                    zone,
+                    TextStyle.DEFAULT));
         }
         return values;
     }

@@ -13,6 +13,7 @@ import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
@@ -41,7 +42,8 @@ public final class ValueWriter {
     private ValueWriter() {}
 
     /** Writes the length and the bytes of a value. */
-    public static void write(MessageWriter out, SqlType type, @Nullable Object value, boolean binary, ZoneId zone) {
+    public static void write(
+            MessageWriter out, SqlType type, @Nullable Object value, boolean binary, ZoneId zone, TextStyle style) {
         if (value == null) {
             out.int32(-1);
             return;
@@ -50,7 +52,7 @@ public final class ValueWriter {
         if (binary) {
             writeBinary(out, type, value, zone);
         } else {
-            out.text(type.format(value, zone));
+            out.text(type.format(value, zone, style));
         }
         out.endValue(start);
     }
@@ -102,7 +104,7 @@ public final class ValueWriter {
         if (type.isMultirange()) {
             out.int32(value.size());
             for (int i = 0; i < value.size(); i++) {
-                write(out, type.rangeType(), value.range(i), true, zone);
+                write(out, type.rangeType(), value.range(i), true, zone, TextStyle.DEFAULT);
             }
         } else if (value.isEmpty()) {
             out.int8(RANGE_EMPTY);
@@ -115,7 +117,7 @@ public final class ValueWriter {
                             : value.upper().after() ? UPPER_INCLUSIVE : 0));
             for (Multirange.Cut bound : value.cuts()) {
                 if (bound.value() != null) {
-                    write(out, type.subtype(), bound.value(), true, zone);
+                    write(out, type.subtype(), bound.value(), true, zone, TextStyle.DEFAULT);
                 }
             }
         }
@@ -161,7 +163,7 @@ public final class ValueWriter {
             out.int32(shape.length(i)).int32(shape.lower(i));
         }
         for (Object value : values) {
-            write(out, element, value, true, zone);
+            write(out, element, value, true, zone, TextStyle.DEFAULT);
         }
     }
 
@@ -171,7 +173,13 @@ public final class ValueWriter {
         for (int i = 0; i < fields.size(); i++) {
             SqlType type = fields.get(i).type();
             SqlType.Domain domain = fields.get(i).domain();
-            write(out.int32(domain == null ? TypeOids.of(type) : (int) domain.oid()), type, values.get(i), true, zone);
+            write(
+                    out.int32(domain == null ? TypeOids.of(type) : (int) domain.oid()),
+                    type,
+                    values.get(i),
+                    true,
+                    zone,
+                    TextStyle.DEFAULT);
         }
     }
 }

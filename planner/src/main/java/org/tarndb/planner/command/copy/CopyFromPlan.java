@@ -143,11 +143,7 @@ record CopyFromPlan(
                 try {
                     row[ordinal] = field == null
                             ? null
-                            : target.assign(
-                                    ordinal,
-                                    field,
-                                    records.type(index),
-                                    context.session().zone());
+                            : target.assign(ordinal, field, records.type(index), context.session());
                     target.checkDomain(ordinal, row, context);
                 } catch (TarnException e) { // The cause is the same error without the column name.
                     skipOrThrow(e.getCause() instanceof TarnException cause ? cause : e);

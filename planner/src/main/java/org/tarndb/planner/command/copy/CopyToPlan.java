@@ -51,7 +51,12 @@ record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions optio
             context.cancellation().throwIfCancelled();
             for (int i = 0; i < fields.length; i++) {
                 Object value = rows.get(i);
-                fields[i] = value == null ? null : rows.columns().get(i).type().format(value, zone);
+                fields[i] = value == null
+                        ? null
+                        : rows.columns()
+                                .get(i)
+                                .type()
+                                .format(value, zone, context.session().style());
             }
             out.append(line(fields, options.forceQuote));
         }

@@ -56,6 +56,7 @@ import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.lock.LockMode;
@@ -313,6 +314,15 @@ final class AlterTableExecutor {
                     fill,
                     ddl.lockType(column, table.name()).domain());
         }
+        TextStyle style = context.session().style();
+        if (Casts.dependsOnStyle(before.type(), column.type())
+                && (style.affects(before.type()) || style.affects(column.type()))) {
+            // A job and a replica convert values in the default style.
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot convert column \"" + column.name() + "\" with the session's text format")
+                    .withHint("Reset DateStyle, IntervalStyle, bytea_output and extra_float_digits.");
+        }
         alter(new TableAlteration.ChangeType(
                 current.ordinalOf(column.name()),
                 column.type(),
@@ -354,7 +364,8 @@ final class AlterTableExecutor {
                 value.type(),
                 column.type(),
                 table.name() + "." + column.name(),
-                context.session().zone());
+                context.session().zone(),
+                context.session().style());
         try {
             if (column.domain() != null) {
                 new RowExpr(DomainBinder.checkColumn(column, 0, ddl.newBindContext()))

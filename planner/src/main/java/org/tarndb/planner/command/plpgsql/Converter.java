@@ -15,6 +15,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -97,7 +98,10 @@ final class Converter {
             return lookup.evaluate(column -> value, frame);
         }
         ZoneId zone = frame.session().zone();
-        return hasCast ? Casts.assign(value, from, type, zone) : type.parse(from.format(value, zone), zone);
+        TextStyle style = frame.session().style();
+        return hasCast
+                ? Casts.assign(value, from, type, zone, style)
+                : type.parse(from.format(value, zone, style), zone, style);
     }
 
     /** Converts fields by position. Missing ones are NULL, and extra ones are dropped. */

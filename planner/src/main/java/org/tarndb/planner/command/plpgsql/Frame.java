@@ -205,7 +205,7 @@ final class Frame implements PooledContext, NestedStatements.Activation {
     }
 
     String format(Object value, SqlType type) {
-        return type.format(value, session().zone());
+        return type.format(value, session().zone(), session().style());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.modify;
 
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +7,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
@@ -59,10 +59,9 @@ public final class RowAssembler {
     /**
      * Converts a value to the type of a column.
      *
-     * @param zone the session time zone
      * @throws TarnException a conversion error such as STRING_TOO_LONG or NUMERIC_OUT_OF_RANGE
      */
-    public @Nullable Object assign(int ordinal, @Nullable Object value, SqlType from, ZoneId zone) {
+    public @Nullable Object assign(int ordinal, @Nullable Object value, SqlType from, SessionInfo session) {
         ColumnDef column = columns[ordinal];
         if (value == null) {
 
@@ -70,7 +69,7 @@ public final class RowAssembler {
         }
         return fits(value, from, column.type())
                 ? value
-                : Casts.assign(value, from, column.type(), labels[ordinal], zone);
+                : Casts.assign(value, from, column.type(), labels[ordinal], session.zone(), session.style());
     }
 
     /**
@@ -78,7 +77,7 @@ public final class RowAssembler {
     public void assign(ColumnValue column, RowExpr.Input input, @Nullable Object[] row, EvaluationContext context) {
         int ordinal = column.ordinal();
         Expr expr = column.value().source();
-        ZoneId zone = context.session().zone();
+        SessionInfo session = context.session();
         if (expr instanceof ParameterRef parameter
                 && canSkipParameterCast(
                         parameter.type().kind(), columns[ordinal].type().kind())) {
@@ -88,9 +87,9 @@ public final class RowAssembler {
                     ordinal,
                     parameters.value(parameter.index()),
                     Objects.requireNonNull(parameters.type(parameter.index())),
-                    zone);
+                    session);
         } else {
-            row[ordinal] = assign(ordinal, column.value().evaluate(input, context), expr.type(), zone);
+            row[ordinal] = assign(ordinal, column.value().evaluate(input, context), expr.type(), session);
         }
         // A generated column holds a placeholder until the row is encoded.
         if (checks[ordinal] != null

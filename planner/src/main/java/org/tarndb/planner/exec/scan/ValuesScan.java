@@ -87,7 +87,8 @@ public record ValuesScan(List<List<CompiledExpr>> rows, List<SqlType> outputType
                         expr.value(context),
                         expr.source().type(),
                         types.get(i),
-                        context.session().zone());
+                        context.session().zone(),
+                        context.session().style());
             }
             return values;
         }

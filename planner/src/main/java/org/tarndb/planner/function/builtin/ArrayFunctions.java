@@ -485,7 +485,7 @@ final class ArrayFunctions implements FunctionLibrary {
         String delimiter = "";
         for (Object element : array(a, 0)) {
             a.checkCancelled();
-            String text = element == null ? nullText : a.type(0).element().format(element, a.zone());
+            String text = element == null ? nullText : a.format(a.type(0).element(), element);
             if (text != null) {
                 ResultSize.append(result, delimiter + text);
                 delimiter = a.text(1);

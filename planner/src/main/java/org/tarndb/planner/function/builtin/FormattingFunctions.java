@@ -137,7 +137,12 @@ final class FormattingFunctions implements FunctionLibrary {
     }
 
     private static String asText(Arguments a) {
-        return String.valueOf(Casts.cast(a.value(0), a.type(0), SqlType.TEXT, a.zone()));
+        return String.valueOf(Casts.cast(
+                a.value(0),
+                a.type(0),
+                SqlType.TEXT,
+                a.zone(),
+                a.context().session().style()));
     }
 
     private static String quoteIdentifier(String name) {

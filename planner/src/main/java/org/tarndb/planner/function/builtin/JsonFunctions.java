@@ -328,12 +328,12 @@ final class JsonFunctions implements FunctionLibrary {
 
     private static Iterator<@Nullable Object[]> records(Arguments a, List<?> objects, @Nullable Object base) {
         SqlType type = requireRow(a.resultType());
-        return SeriesFunctions.rows(objects.stream().map(object -> JsonValues.toRow(object, type, base, a.zone())));
+        return SeriesFunctions.rows(objects.stream().map(object -> JsonValues.toRow(object, type, base, a)));
     }
 
     private static @Nullable Object populate(Arguments a) {
         SqlType type = requireRow(a.resultType());
-        return a.isNull(1) ? a.get(0) : JsonValues.toRow(a.value(1), type, a.get(0), a.zone());
+        return a.isNull(1) ? a.get(0) : JsonValues.toRow(a.value(1), type, a.get(0), a);
     }
 
     private static boolean canPopulate(Arguments a) {
@@ -344,7 +344,7 @@ final class JsonFunctions implements FunctionLibrary {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "validating a field of a domain is not supported");
         }
         try {
-            JsonValues.toRow(a.get(1), type, a.get(0), a.zone());
+            JsonValues.toRow(a.get(1), type, a.get(0), a);
             return true;
         } catch (TarnException e) {
             if (!e.code().sqlState().startsWith("22")) {

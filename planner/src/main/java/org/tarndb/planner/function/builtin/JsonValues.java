@@ -1,6 +1,5 @@
 package org.tarndb.planner.function.builtin;
 
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.Arguments;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayBuilder;
@@ -122,7 +122,7 @@ public final class JsonValues {
     }
 
     /** Converts the members of an object to the fields with the same names. Other fields come from {@code base}. */
-    static List<@Nullable Object> toRow(@Nullable Object object, SqlType row, @Nullable Object base, ZoneId zone) {
+    static List<@Nullable Object> toRow(@Nullable Object object, SqlType row, @Nullable Object base, Arguments call) {
         Map<String, Object> byName = new HashMap<>();
         if (object != null) {
             members(object).forEach(member -> byName.put(member.getKey(), member.getValue()));
@@ -131,37 +131,37 @@ public final class JsonValues {
         for (SqlType.Field field : row.fields()) {
             Object old = base == null ? null : SqlType.elements(base).get(fields.size());
             Object member = byName.get(field.name());
-            fields.add(member == null ? old : toSql(member, field.type(), old, zone));
+            fields.add(member == null ? old : toSql(member, field.type(), old, call));
         }
         return fields;
     }
 
     /** Converts the result of JSON_QUERY. A string keeps its quotes, and JSON null does not become NULL. */
-    public static @Nullable Object toSqlKeepingQuotes(Json value, SqlType type, ZoneId zone) {
+    public static @Nullable Object toSqlKeepingQuotes(Json value, SqlType type, Arguments call) {
         if (type.kind() == TypeKind.ARRAY && !isArray(value)) {
             throw new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "expected JSON array");
         }
         return switch (type.kind()) {
             case JSONB -> value;
-            case ROW -> toRow(value, type, null, zone);
-            case ARRAY -> toSql(value, type, null, zone);
-            default -> type.parse(value.toString(), zone);
+            case ROW -> toRow(value, type, null, call);
+            case ARRAY -> toSql(value, type, null, call);
+            default -> call.parse(type, value.toString());
         };
     }
 
-    private static @Nullable Object toSql(Object value, SqlType type, @Nullable Object base, ZoneId zone) {
+    private static @Nullable Object toSql(Object value, SqlType type, @Nullable Object base, Arguments call) {
         String text = text(value);
         if (text == null) {
             return null;
         }
         if (type.kind() == TypeKind.ROW && !typeName(value).equals("string")) {
-            return toRow(value, type, base, zone);
+            return toRow(value, type, base, call);
         }
         if (type.kind() != TypeKind.ARRAY || typeName(value).equals("string")) {
             boolean json = type.kind() == TypeKind.JSON || type.kind() == TypeKind.JSONB;
-            return type.parse(json ? value.toString() : text, zone);
+            return call.parse(type, json ? value.toString() : text);
         }
-        return toArray(value, dimensions(value), type, zone);
+        return toArray(value, dimensions(value), type, call);
     }
 
     /** Returns how deeply the first elements of a JSON array are nested in arrays. */
@@ -174,7 +174,7 @@ public final class JsonValues {
         return count;
     }
 
-    private static List<@Nullable Object> toArray(Object json, int dimensions, SqlType type, ZoneId zone) {
+    private static List<@Nullable Object> toArray(Object json, int dimensions, SqlType type, Arguments call) {
         if (!isArray(json)) {
             throw new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "expected JSON array");
         }
@@ -182,8 +182,8 @@ public final class JsonValues {
         for (Object item : elements(json)) {
             items.add(
                     dimensions > 1
-                            ? toArray(item, dimensions - 1, type, zone)
-                            : toSql(item, type.element(), null, zone));
+                            ? toArray(item, dimensions - 1, type, call)
+                            : toSql(item, type.element(), null, call));
         }
         if (dimensions > 1
                 && items.stream()

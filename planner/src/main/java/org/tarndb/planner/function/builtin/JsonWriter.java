@@ -121,7 +121,9 @@ public final class JsonWriter {
 
     /** Returns the text of a scalar. Timestamps use the ISO 8601 format. */
     private String scalar(Object value, SqlType type) {
-        String output = type.format(value, type.dependsOnZone() ? call.zone() : ZoneOffset.UTC);
+        String output = type.kind().isDateTime()
+                ? type.format(value, type.dependsOnZone() ? call.zone() : ZoneOffset.UTC)
+                : call.format(type, value);
         return switch (type.kind()) {
             case BOOLEAN -> value.toString();
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->

@@ -1,0 +1,158 @@
+-- IntervalStyle
+SET TIME ZONE 'UTC';
+CREATE TABLE spans (id int PRIMARY KEY, v interval);
+INSERT INTO spans VALUES (1, '0'), (2, '14 months'), (3, '-3 days -04:05:06.5'), (4, '-1 year 1 day -1 second'), (5, '1 min -0.25 s'), (6, '-1 day 1 hour');
+--> COUNT 6
+SET intervalstyle = iso_8601;
+SELECT v, v::text::interval = v FROM spans ORDER BY id;
+--> PT0S|true
+--> P1Y2M|true
+--> P-3DT-4H-5M-6.5S|true
+--> P-1Y1DT-1S|true
+--> PT59.75S|true
+--> P-1DT1H|true
+SELECT '90 minutes'::interval::text, ARRAY[interval '1 day']::text[], ROW(interval '1 day'), to_json(interval '1 day'), 'in ' || interval '1 day';
+--> PT1H30M|{P1D}|(P1D)|"P1D"|in P1D
+SET intervalstyle = postgres_verbose;
+SELECT v, v::text::interval = v FROM spans ORDER BY id;
+--> @ 0|true
+--> @ 1 year 2 mons|true
+--> @ 3 days 4 hours 5 mins 6.5 secs ago|true
+--> @ 1 year -1 days 1 sec ago|true
+--> @ 59.75 secs|true
+--> @ 1 day -1 hours ago|true
+SET intervalstyle = sql_standard;
+SELECT v, v::text::interval = v FROM spans ORDER BY id;
+--> 0|true
+--> 1-2|true
+--> -3 4:05:06.5|true
+--> -1-0 +1 -0:00:01|true
+--> 0:00:59.75|true
+--> +0-0 -1 +1:00:00|true
+SELECT extract(epoch FROM interval '-1 2:00:00'), extract(epoch FROM interval '-1 +2:00:00');
+--> -93600.000000|-79200.000000
+RESET intervalstyle;
+SELECT extract(epoch FROM interval '-1 2:00:00'), extract(epoch FROM interval '-1 +2:00:00');
+--> -79200.000000|-79200.000000
+SELECT '90 minutes'::interval::text, ARRAY[interval '1 day']::text[], ROW(interval '1 day'), to_json(interval '1 day'), 'in ' || interval '1 day';
+--> 01:30:00|{"1 day"}|("1 day")|"1 day"|in 1 day
+SET intervalstyle = other;
+--> ERROR 22023
+
+-- bytea_output and extra_float_digits
+BEGIN;
+SET LOCAL bytea_output = 'escape';
+SET LOCAL extra_float_digits = 0;
+SELECT '\x00415c7fff'::bytea::text, ARRAY['\x01'::bytea], concat('\x41'::bytea), (0.1::float8 + 0.2)::text, (1 / 3::real)::real::text;
+--> \000A\\\177\377|{"\\001"}|A|0.3|0.333333
+SET LOCAL extra_float_digits = -12;
+SELECT ARRAY[1234.5, 123.45, 0]::float8[], 25::real::text, to_json(pi());
+--> {1.23e+03,123,0}|2e+01|3.14
+COMMIT;
+SELECT '\x41'::bytea::text, (0.1::float8 + 0.2)::text;
+--> \x41|0.30000000000000004
+SET extra_float_digits = 4;
+--> ERROR 22023
+
+-- The order of date fields applies to each execution of a statement, but not to stored definitions.
+CREATE TABLE days (d date, label text);
+CREATE FUNCTION first_day() RETURNS date LANGUAGE sql AS $$ SELECT date '03/04/05' $$;
+SELECT first_day(), '03/04/05'::text::date, '{03/04/05}'::date[];
+--> 2005-03-04|2005-03-04|{2005-03-04}
+SET datestyle = 'ISO, DMY';
+SELECT first_day(), '03/04/05'::text::date, '{03/04/05}'::date[];
+--> 2005-04-03|2005-04-03|{2005-04-03}
+ALTER TABLE days ALTER d SET DEFAULT '25/12/2020';
+CREATE VIEW fixed AS SELECT date '01/02/2020' AS d;
+INSERT INTO days VALUES ('01/02/2021', 'a');
+--> COUNT 1
+INSERT INTO days VALUES ('02/03/2021', 'b');
+--> COUNT 1
+INSERT INTO days VALUES ('03/04/2021', 'c');
+--> COUNT 1
+SELECT d FROM json_to_record('{"d": "01/02/2020"}') AS r (d date);
+--> 2020-02-01
+SET datestyle = ymd;
+SELECT first_day(), date '05-Jan-2020', date '05-Jan-20';
+--> 2003-04-05|2020-01-05|2005-01-20
+RESET datestyle;
+INSERT INTO days VALUES ('03/04/2021', 'd');
+--> COUNT 1
+INSERT INTO days (label) VALUES ('e');
+--> COUNT 1
+SELECT * FROM days ORDER BY label;
+--> 2021-02-01|a
+--> 2021-03-02|b
+--> 2021-04-03|c
+--> 2021-03-04|d
+--> 2020-12-25|e
+SELECT * FROM fixed;
+--> 2020-02-01
+SELECT date '25/12/2020';
+--> ERROR 22008
+SET datestyle = 'ISO, SQL';
+--> ERROR 22023
+
+-- Other date formats. The PostgreSQL driver disconnects if it sees one, so a function sets them.
+CREATE FUNCTION printed(style text) RETURNS text LANGUAGE plpgsql SET datestyle = 'ISO, MDY' SET timezone = 'Europe/Berlin' AS $$
+BEGIN
+    PERFORM set_config('datestyle', style, true);
+--> ERROR 42601
+    RETURN concat_ws('; ', current_setting('datestyle'), date '2021-03-04', timestamp '0044-03-15 01:02:03.5 BC',
+        timestamptz '2021-07-04 12:00+00', daterange('2021-03-04', NULL), to_json(date '2021-03-04'));
+--> ERROR 42601
+END $$;
+--> ERROR 42601
+SELECT printed(style) FROM unnest('{german, sql, "sql,european", postgres, "postgres,dmy"}'::text[]) AS style;
+--> ERROR 42883
+
+-- Offsets as time zones
+SET TIME ZONE INTERVAL '-03:30' HOUR TO MINUTE;
+SELECT current_setting('timezone'), timestamptz '2020-01-01 00:00+00'::text;
+--> <-03:30>+03:30|2019-12-31 20:30:00-03:30
+BEGIN;
+SET TIME ZONE INTERVAL '2' HOUR;
+SELECT current_setting('timezone'), timestamptz '2020-01-01 00:00+00'::text;
+--> <+02>-02|2020-01-01 02:00:00+02
+ROLLBACK;
+SELECT current_setting('timezone'), timestamptz '2020-01-01 00:00+00'::text;
+--> <-03:30>+03:30|2019-12-31 20:30:00-03:30
+SET TIME ZONE -8;
+SELECT set_config('timezone', current_setting('timezone'), false), timestamptz '2020-01-01 00:00+00'::text;
+--> <-08>+08|2019-12-31 16:00:00-08
+SET TIME ZONE INTERVAL '1 day';
+--> ERROR 22023
+
+-- Hints are validated and shown.
+SET enable_seqscan = false;
+SET random_page_cost = 1.10;
+SET effective_cache_size = 131072;
+SET maintenance_work_mem = '1.5GB';
+SET tcp_keepalives_count = 0;
+SET constraint_exclusion = true;
+SELECT current_setting(name) FROM unnest('{enable_seqscan, random_page_cost, effective_cache_size, maintenance_work_mem, constraint_exclusion}'::text[]) AS name;
+--> 1.1
+--> 1536MB
+--> 1GB
+--> off
+--> on
+SET enable_sort = maybe;
+--> ERROR 22023
+SET seq_page_cost = -1;
+--> ERROR 22023
+SET temp_buffers = '1 min';
+--> ERROR 22023
+SET plan_cache_mode = never;
+--> ERROR 22023
+RESET ALL;
+SHOW enable_seqscan;
+--> on
+BEGIN ISOLATION LEVEL READ UNCOMMITTED;
+SHOW transaction_isolation;
+--> read uncommitted
+COMMIT;
+SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ UNCOMMITTED;
+SHOW default_transaction_isolation;
+--> read uncommitted
+SHOW TRANSACTION ISOLATION LEVEL;
+--> read uncommitted
