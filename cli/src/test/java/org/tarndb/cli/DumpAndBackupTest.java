@@ -69,7 +69,7 @@ class DumpAndBackupTest {
             queries.append("TABLE information_schema.").append(view).append(";");
         }
         // As in PostgreSQL, a reload closes the gaps that dropped columns leave in the numbering.
-        queries.append("SELECT to_jsonb(c) - 'ordinal_position' FROM information_schema.columns c;");
+        queries.append("SELECT to_jsonb(c) - 'ordinal_position' - 'dtd_identifier' FROM information_schema.columns c;");
         queries.append("SELECT conname, convalidated FROM pg_constraint;");
         csv("SHOW TABLES", database)
                 .lines()

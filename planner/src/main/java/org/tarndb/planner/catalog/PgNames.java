@@ -24,6 +24,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
 /** Conversions between objects and the names that denote them under a search path. */
@@ -119,6 +120,9 @@ public record PgNames(PgObjects objects, SearchPath path) {
         }
         if (!name.equals(type.type().shortName())) {
             return name;
+        }
+        if (type.type().kind() == TypeKind.BIT && modifier != null && modifier < 0) {
+            return "\"bit\""; // BIT means BIT(1).
         }
         return modifier == null
                 ? type.type().toString().replace("bpchar", "character")

@@ -69,6 +69,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.TarnException;
@@ -202,7 +203,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             parts.add(() -> out.add(frame.unit() + (bounds.size() > 1 ? " BETWEEN " : " "))
                     .list(bounds, " AND ", bound -> {
                         if (bound.offset() != null) {
-                            out.add(resolve(term(bound.offset())).printer).add(" ");
+                            out.add(
+                                            frame.unit() == WindowFrame.Unit.RANGE
+                                                    ? resolve(term(bound.offset())).printer
+                                                    : assigned(bound.offset(), of(SqlType.BIGINT)))
+                                    .add(" ");
                         }
                         out.add(words(bound.kind()));
                     })
@@ -258,7 +263,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     private Term constant(@Nullable String text, SqlType type) {
         return new Term(Form.CONSTANT, of(type), text, () -> {
             String sql = constantText(text, type);
-            boolean implied = type.kind() == TypeKind.UNKNOWN || (text != null && !sql.startsWith("'"));
+            boolean implied = text != null && (type.kind() == TypeKind.UNKNOWN || !sql.startsWith("'"));
             out.add(sql + (implied ? "" : "::" + typeName(of(type))));
         });
     }
@@ -308,7 +313,15 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 return term;
             }
             Term typed = constant(term.literal, literalType(type.type()));
-            return type.domain() == null ? typed : cast(typed, type);
+            return type.domain() == null
+                    ? typed
+                    : type.domain().array()
+                            ? new Term(
+                                    Form.SIMPLE,
+                                    type,
+                                    null,
+                                    () -> out.add(constantText(term.literal, type.type()) + "::" + typeName(type)))
+                            : cast(typed, type);
         }
         return term.type.typeOid() == type.typeOid()
                         || type.type().kind() == TypeKind.UNKNOWN
@@ -393,7 +406,13 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         for (Term term : terms) {
             String declared = call.definition().parameterType(converted.size());
             SqlType type = call.argumentTypes().get(converted.size());
-            if (declared.equals("text") || (type.kind() == TypeKind.VARCHAR && name.matches("m(in|ax)"))) {
+            if (type.kind() == TypeKind.TEXT
+                    && term.base().kind() == TypeKind.CHAR
+                    && name.matches("(char_|character_|octet_)?length")) {
+                converted.add(convert(term, SqlType.BPCHAR));
+            } else if (name.equals("setweight") && converted.size() == 1) {
+                converted.add(convert(term, SqlType.BYTE_CHAR));
+            } else if (declared.equals("text") || (type.kind() == TypeKind.VARCHAR && name.matches("m(in|ax)"))) {
                 converted.add(convert(term, SqlType.TEXT));
             } else {
                 boolean accepted =
@@ -797,8 +816,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     public Term visitCast(Cast node) {
         ColumnDef type = typeOf(node);
         if (node.operand() instanceof ArrayConstructor array && type.type().kind() == TypeKind.ARRAY) {
-            Term elements = castArray(array, type.type());
-            return type.domain() == null ? elements : cast(elements, type);
+            DomainDef.Use domain = type.domain();
+            return domain == null || domain.array()
+                    ? castArray(array, type)
+                    : cast(castArray(array, of(type.type())), type);
         }
         if (node.operand() instanceof RowConstructor row && type.type().compositeDef() != null) {
             List<Term> fields = new ArrayList<>();
@@ -810,16 +831,17 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         return explicit(term(node.operand()), type);
     }
 
-    private Term castArray(ArrayConstructor array, SqlType type) {
+    private Term castArray(ArrayConstructor array, ColumnDef type) {
+        DomainDef.Use domain = type.domain();
+        ColumnDef element = of(type.type().element())
+                .withDomain(domain == null ? null : new DomainDef.Use(domain.definition(), false));
         return array(
                 array.values().stream()
                         .map(value -> value instanceof ArrayConstructor inner
                                 ? castArray(inner, type)
-                                : explicit(
-                                        term(value),
-                                        of(term(value).base().kind() == TypeKind.ARRAY ? type : type.element())))
+                                : explicit(term(value), term(value).base().kind() == TypeKind.ARRAY ? type : element))
                         .toList(),
-                of(type));
+                type);
     }
 
     private Term explicit(Term operand, ColumnDef type) {
@@ -961,6 +983,12 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         List<Term> shown = IntStream.range(0, given.size())
                 .mapToObj(i -> (given.get(i).isUnknown() ? arguments : given).get(i))
                 .toList();
+        if (routine == null
+                && given.size() == 1
+                && given.get(0).isUnknown()
+                && typeOf(node).type().shortName().equals(name)) {
+            return convert(given.get(0), typeOf(node)); // A cast that is written as a call
+        }
         if (routine == null && name.equals("extract") && given.get(0).literal != null) {
             return make(
                     Form.CALL,
@@ -969,7 +997,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         }
         String syntax =
                 name.equals("position") && !node.name().last().quoted() ? "POSITION((1) IN (0))" : node.syntax();
-        if (routine == null && syntax != null) {
+        boolean matchesPattern = name.equals("substring")
+                && arguments.size() == 2
+                && arguments.get(1).base().kind().isCharacter();
+        if (routine == null && syntax != null && !matchesPattern) {
             return make(
                     Form.CALL,
                     node,
@@ -991,7 +1022,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                             : (routine != null || schema == null
                                             ? ""
                                             : names.prefix(schema.last().text()))
-                                    + quote(name));
+                                    + (routine == null && name.equals("unnest") && given.size() > 1
+                                            ? "UNNEST"
+                                            : quote(name)));
             out.add(node.distinct() ? "(DISTINCT " : node.star() ? "(*" : "(");
             for (int i = 0; i < arguments.size(); i++) {
                 out.add(i == 0 ? "" : ", ");
@@ -1014,7 +1047,17 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                                 : term(item.expression()));
                 direction(item);
             });
-            orderBy(") WITHIN GROUP (ORDER BY ", node.withinGroup());
+            out.add(node.withinGroup().isEmpty() ? "" : ") WITHIN GROUP (ORDER BY ")
+                    .list(node.withinGroup(), ", ", item -> {
+                        Term key = term(item.expression());
+                        key(
+                                item.expression(),
+                                name.equals("percentile_cont")
+                                                && key.base().kind().isNumeric()
+                                        ? convert(key, SqlType.DOUBLE)
+                                        : key);
+                        direction(item);
+                    });
             if (node.filter() != null) {
                 out.add(") FILTER (WHERE ").add(assigned(node.filter(), BOOLEAN));
             }

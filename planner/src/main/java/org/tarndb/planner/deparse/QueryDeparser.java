@@ -70,6 +70,9 @@ final class QueryDeparser {
     /** The FROM items of the current query and the enclosing ones, outermost first. */
     private final List<Alias> aliases = new ArrayList<>();
 
+    /** The names of the visible common table expressions, which hide tables. */
+    private final List<String> commonTables = new ArrayList<>();
+
     private int depth;
 
     QueryDeparser(Deparser deparser, BindContext context, Output out, @Nullable SchemaObject owner) {
@@ -170,6 +173,7 @@ final class QueryDeparser {
     void query(Query query, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
         int level = out.level;
         int outerAliases = aliases.size();
+        int outerTables = commonTables.size();
         depth++;
         QueryExpression clauses = clausesOf(query);
         List<OutputColumn> columns = columnsOf(query);
@@ -215,6 +219,7 @@ final class QueryDeparser {
         limit(clauses.limit());
         clauses.locks().forEach(lock -> lock(lock, aliases.subList(outerAliases, aliases.size())));
         aliases.subList(outerAliases, aliases.size()).clear();
+        commonTables.subList(outerTables, commonTables.size()).clear();
         depth--;
         out.level = level;
     }
@@ -266,6 +271,7 @@ final class QueryDeparser {
         if (with == null) {
             return;
         }
+        with.tables().forEach(table -> commonTables.add(table.name().text()));
         out.level += STEP;
         out.add(with.recursive() ? " WITH RECURSIVE " : " WITH ").list(with.tables(), ", ", table -> {
             out.add(quote(table.name().text()) + (table.columns().isEmpty() ? "" : identifiers(table.columns())))
@@ -437,7 +443,9 @@ final class QueryDeparser {
             out.add(
                     parts.size() == 1
                             ? quote(parts.get(0))
-                            : names.printRelation(new ObjectName(parts.get(0), parts.get(1))));
+                            : commonTables.contains(parts.get(1))
+                                    ? quote(parts.get(0)) + "." + quote(parts.get(1))
+                                    : names.printRelation(new ObjectName(parts.get(0), parts.get(1))));
         } else if (item instanceof DerivedTable derived) {
             out.add(derived.lateral() ? "LATERAL " : "");
             subquery(derived.query(), true);
