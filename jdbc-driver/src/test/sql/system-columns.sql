@@ -83,3 +83,8 @@ ALTER TABLE keyed DROP CONSTRAINT keyed_k_not_null;
 ALTER TABLE keyed DROP CONSTRAINT keyed_v_not_null;
 INSERT INTO keyed VALUES ('n', NULL);
 --> COUNT 1
+SELECT (pg_identify_object(classid, objid, 0)).* FROM pg_depend WHERE refobjid = 'keyed'::regclass AND deptype = 'a' ORDER BY 4;
+--> table constraint|public|NULL|keyed_k_not_null on public.keyed
+--> table constraint|public|NULL|keyed_pkey on public.keyed
+SELECT '23 25'::oidvector::regtype[], '{keyed,NULL}'::regclass[], ARRAY['int4']::regtype[];
+--> [0:1]={integer,text}|{keyed,NULL}|{integer}

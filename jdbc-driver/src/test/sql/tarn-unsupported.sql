@@ -79,7 +79,7 @@ SELECT to_char(TIMESTAMPTZ '2010-01-01', 'TZ');
 --> ERROR 0A000
 TABLE pg_locks;
 --> ERROR 0A000
-TABLE pg_operator;
+TABLE pg_shdepend;
 --> ERROR 0A000
 TABLE pg_opclass;
 --> ERROR 0A000

@@ -87,6 +87,11 @@ public final class Coercer {
         if (type.kind() == TypeKind.OID_ALIAS) {
             return Call.of(type.shortName(), coerce(expr, expr.type().kind().isInteger() ? SqlType.OID : SqlType.TEXT));
         }
+        if (type.baseType().kind() == TypeKind.OID_ALIAS
+                && expr.type().baseType().kind() != TypeKind.OID_ALIAS) {
+            SqlType element = expr.type().baseType().kind().isInteger() ? SqlType.OID : SqlType.TEXT;
+            return Call.of(type.shortName(), coerce(expr, SqlType.array(element)));
+        }
         if (isUnknown(expr) && expr instanceof ParameterRef parameter) {
             return coerce(parameters.infer(parameter.index(), type), type);
         }

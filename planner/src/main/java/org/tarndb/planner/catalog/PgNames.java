@@ -13,7 +13,6 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -168,6 +167,30 @@ public record PgNames(PgObjects objects, SearchPath path) {
                 "type", quote(type.name().schema()), quote(type.name().name()), identity
             };
         }
+        PgConstraint constraint =
+                location.classOid() == PgObjects.PG_CONSTRAINT_OID ? objects.constraint(location.oid()) : null;
+        if (constraint != null) {
+            ObjectName owner = constraint.table().name();
+            return new @Nullable Object[] {
+                (constraint.onDomain() ? "domain" : "table") + " constraint",
+                quote(owner.schema()),
+                null,
+                quote(constraint.name()) + " on " + qualified(owner)
+            };
+        }
+        PgTrigger trigger = location.classOid() == PgObjects.PG_TRIGGER_OID ? objects.trigger(location.oid()) : null;
+        if (trigger != null) {
+            return new @Nullable Object[] {
+                "trigger",
+                null,
+                null,
+                quote(trigger.trigger().name()) + " on "
+                        + qualified(trigger.relation().name())
+            };
+        }
+        if (location.equals(PgObjects.PLPGSQL)) {
+            return new @Nullable Object[] {"language", null, "plpgsql", "plpgsql"};
+        }
         ObjectAddress address = objects.addressAt(location);
         if (address == null) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "only user-defined objects can be identified");
@@ -185,14 +208,6 @@ public record PgNames(PgObjects objects, SearchPath path) {
                 new Object[] {
                     kind + " column", schema, quote(object.name().name()), qualified(object.name()) + "." + name
                 };
-            case CONSTRAINT ->
-                new @Nullable Object[] {
-                    (object instanceof DomainDef ? "domain" : kind) + " constraint",
-                    schema,
-                    null,
-                    name + " on " + qualified(object.name())
-                };
-            case TRIGGER -> new @Nullable Object[] {"trigger", null, null, name + " on " + qualified(object.name())};
             case FUNCTION, PROCEDURE ->
                 new @Nullable Object[] {
                     kind, schema, null, new PgNames(objects, SearchPath.of()).printSignature((RoutineDef) object)

@@ -69,6 +69,7 @@ public final class PgObjects {
     private static final long PG_NAMESPACE_OID = 2615;
     public static final long PG_REWRITE_OID = 2618;
     public static final long PG_TRIGGER_OID = 2620;
+    public static final Location PLPGSQL = new Location(2612, 12000, 0);
     private static final long BUILT_IN_USER_OID = 10;
     private static final long FIRST_HASHED_OID = 1 << 30;
     /** The OIDs of unnamed NOT NULL constraints start here. They combine a column number and the low bits of an ID. */

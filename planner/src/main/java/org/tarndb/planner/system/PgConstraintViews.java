@@ -16,7 +16,6 @@ import org.tarndb.planner.catalog.PgObjects.Location;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgTrigger;
 import org.tarndb.planner.catalog.PgType;
-import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -240,14 +239,7 @@ final class PgConstraintViews {
                             Dependency.Type.INTERNAL)));
         }
         if (object instanceof RoutineDef routine && routine.language().equals("plpgsql")) {
-            edges.add(new Edge(
-                    own,
-                    new Location(
-                            Objects.requireNonNull(SystemRelation.find("pg_language"))
-                                    .oid(),
-                            Objects.requireNonNull(RoutineViews.LANGUAGES.get("plpgsql")),
-                            0),
-                    Dependency.Type.NORMAL));
+            edges.add(new Edge(own, PgObjects.PLPGSQL, Dependency.Type.NORMAL));
         }
         List<Dependency> dependencies = objects.catalog().dependenciesOf(object);
         for (Dependency dependency : dependencies) {

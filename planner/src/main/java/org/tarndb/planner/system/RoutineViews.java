@@ -22,6 +22,7 @@ import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.FunctionDefinition;
@@ -49,8 +50,8 @@ import org.tarndb.storage.type.TypeOids;
 /** The system views that describe functions and procedures. */
 final class RoutineViews {
 
-    static final Map<String, Long> LANGUAGES =
-            new TreeMap<>(Map.of("internal", 12L, RoutineDef.SQL, 14L, "plpgsql", 12000L));
+    private static final Map<String, Long> LANGUAGES =
+            new TreeMap<>(Map.of("internal", 12L, RoutineDef.SQL, 14L, "plpgsql", PgObjects.PLPGSQL.oid()));
 
     /** A row of {@code pg_proc}: a built-in or a stored function. */
     private record Proc(

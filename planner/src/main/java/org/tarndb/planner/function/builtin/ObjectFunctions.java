@@ -124,6 +124,14 @@ final class ObjectFunctions implements FunctionLibrary {
                             "Implements `::" + type + "`.",
                             a -> new OidCasts(alias, names(a)).require(a.value(0)))
                     .stable();
+            d.scalar("_" + type + "(T) -> " + type + "[] for text[], oid[]", "Implements `::" + type + "[]`.", a -> {
+                        OidCasts casts = new OidCasts(alias, names(a));
+                        return ArrayShape.of(a.value(0))
+                                .apply(SqlType.elements(a.value(0)).stream()
+                                        .map(element -> element == null ? null : casts.require(element))
+                                        .toList());
+                    })
+                    .stable();
             lookup(
                     d,
                     "to_" + type + "(text) -> " + type,

@@ -157,7 +157,7 @@ final class SystemFunctions implements FunctionLibrary {
     }
 
     private static String typeName(SqlType type) {
-        return type.unconstrained().toString().replace("bpchar", "character");
+        return (type.isVector() ? type : type.unconstrained()).toString().replace("bpchar", "character");
     }
 
     private static int compare(Arguments a, int first, int second) {
