@@ -190,3 +190,15 @@ SELECT q, ARRAY(SELECT id FROM indexed WHERE names @@ q ORDER BY 1), ARRAY(SELEC
 --> ($."a" == null || $."b"."a" == 1)|{3,5}|{3,5}
 --> ($."a" == 1 && $."a" == 2)|{2}|{2}
 --> !(!(exists ($."a")) || $."a" == 1)|{5}|{5}
+-- A chain of alternatives can be longer than the limit for nesting, and its text form can be read again.
+CREATE TABLE long_path AS SELECT string_agg('$.a == ' || g, ' || ' ORDER BY g)::jsonpath p FROM generate_series(2, 1000) g;
+--> COUNT 1
+SELECT md5(p::text), ARRAY(SELECT id FROM indexed WHERE names @@ p ORDER BY 1), '{"a": 1000}' @@ p::text::jsonpath FROM long_path;
+--> 5ddb1d552ec98610b1a3b172eca08d43|{2}|true
+SELECT '(((($.a).b + 1) * 2 > 1 && $.c == 1) is unknown || ((($.d == 1))))'::jsonpath;
+--> ((($."a"."b" + 1) * 2 > 1 && $."c" == 1) is unknown || $."d" == 1)
+-- The functions behind the standard syntax have no names in SQL.
+SELECT is_json('1', 'value', false);
+--> ERROR 42883
+SELECT "$json_collect"(ARRAY[1]);
+--> ERROR 42883

@@ -213,3 +213,6 @@ SELECT wide, extra FROM p WHERE wide > 998;
 --> NaN|NaN
 ALTER TABLE p ALTER wide TYPE int;
 --> ERROR 0A000
+-- Hashing ignores trailing zeros, however many there are.
+SELECT count(DISTINCT x), max(min_scale(x)) FROM (VALUES (1e100000), (1e100000 + 0.000), (1e100000 + 0.10), (1e40), (1e40 + 0.0)) v (x);
+--> 3|1

@@ -165,3 +165,12 @@ EXPLAIN (nosuch) SELECT 1;
 --> ERROR 42601
 EXPLAIN (COSTS maybe) SELECT 1;
 --> ERROR 42601
+-- Only some built-in functions have parameter names.
+SELECT * FROM generate_series(start => 1, stop => 2);
+--> ERROR 42883
+SELECT lpad('a', length => 2);
+--> ERROR 42883
+SELECT regexp_replace(pattern => 'a', string => 'aa', replacement => 'b', start => 1, "N" => 2), make_timestamp(2020, 1, mday => 2, hour => 3, min => 4, sec => 5);
+--> ab|2020-01-02 03:04:05
+SELECT * FROM jsonb_each(from_json => '{"a": 1}');
+--> a|1

@@ -241,3 +241,6 @@ INSERT INTO page VALUES (3, 'simple');
 CREATE OR REPLACE TRIGGER a BEFORE INSERT ON page FOR EACH ROW EXECUTE FUNCTION tsvector_update_trigger(fixed, 'pg_catalog.english', id);
 INSERT INTO page VALUES (3, 'simple');
 --> ERROR 42804
+-- Only ASCII white space separates lexemes.
+SELECT length(E'a\u2003b c'::tsvector), numnode(E'a\u2003b'::tsquery), websearch_to_tsquery('simple', E'a\u2003b');
+--> 2|1|'a' <-> 'b'

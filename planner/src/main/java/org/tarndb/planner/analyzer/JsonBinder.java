@@ -40,7 +40,7 @@ import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** The binder for the SQL/JSON functions. The constructors become calls of ordinary functions. */
+/** The binder for the SQL/JSON functions. The constructors become calls of internal functions. */
 public record JsonBinder(ExpressionBinder binder, BindContext context) {
     Expr bind(JsonExpression node) {
         if (node instanceof IsJson test) {
@@ -106,7 +106,7 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
         if (input.format() == Format.UNSPECIFIED || isJson(value.type())) {
             return value;
         }
-        return context.call("json_parse", List.of(text(value, input.value()), Literal.FALSE));
+        return context.call("$json_parse", List.of(text(value, input.value()), Literal.FALSE));
     }
 
     /** Converts JSON text or its bytes to type text. */
@@ -222,7 +222,7 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
 
     private Expr test(IsJson node) {
         Expr test = context.call(
-                "is_json",
+                "$is_json",
                 List.of(
                         text(binder.bind(node.operand()), node),
                         new Literal(SqlType.TEXT, node.type().name().toLowerCase(Locale.ROOT)),
@@ -259,11 +259,11 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
         String family = result.type().kind() == TypeKind.JSONB ? "jsonb" : "json";
         Expr value = switch (function) {
             case JSON_ARRAYAGG, JSON_OBJECTAGG -> aggregate(node, family);
-            case JSON_ARRAY_QUERY -> context.call(family + "_collect", arguments);
+            case JSON_ARRAY_QUERY -> context.call("$" + family + "_collect", arguments);
             case JSON_ARRAY, JSON_OBJECT -> {
                 arguments.addAll(0, List.of(bool(node.absentOnNull()), bool(node.uniqueKeys())));
                 yield context.call(
-                        family + (function.buildsObject() ? "_construct_object" : "_construct_array"), arguments);
+                        "$" + family + (function.buildsObject() ? "_construct_object" : "_construct_array"), arguments);
             }
             default -> parse(arguments.get(0), false, node);
         };
@@ -275,13 +275,13 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
         if (value.type().kind() != TypeKind.BYTEA && !Casts.exists(value.type(), SqlType.JSON)) {
             throw Casts.cannotCast(value.type(), SqlType.JSON);
         }
-        return context.call("json_parse", List.of(text(value, node), bool(uniqueKeys)));
+        return context.call("$json_parse", List.of(text(value, node), bool(uniqueKeys)));
     }
 
     private Expr serialize(Expr json, SqlType type, Constructor node) {
         if (type.kind().isCharacter() || type.kind() == TypeKind.BYTEA) {
             List<Expr> arguments = List.of(json);
-            return Call.of(context.resolve("json_encode", arguments).withResultType(type), arguments);
+            return Call.of(context.resolve("$json_encode", arguments).withResultType(type), arguments);
         }
         if (node.function() == ConstructorFunction.JSON_SERIALIZE) {
             throw errorAt(

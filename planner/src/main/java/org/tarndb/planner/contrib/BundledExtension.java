@@ -1,6 +1,10 @@
 package org.tarndb.planner.contrib;
 
+import java.util.Map;
+import java.util.function.IntPredicate;
+import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.Extension;
+import org.tarndb.storage.type.DataType;
 
 /** A trusted extension that has the name and version of its counterpart in PostgreSQL 18. */
 abstract class BundledExtension implements Extension {
@@ -32,6 +36,21 @@ abstract class BundledExtension implements Extension {
     @Override
     public boolean isTrusted() {
         return true;
+    }
+
+    /** Declares the comparison functions of a type, and operators whose symbols are enclosed in {@code mark}. */
+    static void declareComparisons(Declarations d, DataType type, String mark) {
+        Map.<String, IntPredicate>of(
+                        "%2$s_eq", order -> order == 0,
+                        "%2$s_ne", order -> order != 0,
+                        "%1$s<%1$s %2$s_lt", order -> order < 0,
+                        "%1$s<=%1$s %2$s_le", order -> order <= 0,
+                        "%1$s>%1$s %2$s_gt", order -> order > 0,
+                        "%1$s>=%1$s %2$s_ge", order -> order >= 0)
+                .forEach((names, test) -> d.scalar(
+                        (names + "(%2$s, %2$s) -> boolean").formatted(mark, type.name()),
+                        "Compares in sort order.",
+                        a -> test.test(type.compare(a.value(0), a.value(1)))));
     }
 
     /** Converts to lower case as the SQL function {@code lower} does, one code point at a time. */

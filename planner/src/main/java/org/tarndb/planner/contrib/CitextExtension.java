@@ -7,7 +7,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.Arguments;
@@ -68,17 +67,7 @@ public final class CitextExtension extends BundledExtension {
                     "Matches without regard to case.",
                     a -> call(a, operator + "*", a.text(0), a.text(1)));
         }
-        Map.<String, IntPredicate>of(
-                        "citext_eq", order -> order == 0,
-                        "citext_ne", order -> order != 0,
-                        "~<~ citext_lt", order -> order < 0,
-                        "~<=~ citext_le", order -> order <= 0,
-                        "~>~ citext_gt", order -> order > 0,
-                        "~>=~ citext_ge", order -> order >= 0)
-                .forEach((name, test) -> d.scalar(
-                        name + "(citext, citext) -> boolean",
-                        "Compares without regard to case.",
-                        a -> test.test(TYPE.compare(a.text(0), a.text(1)))));
+        declareComparisons(d, TYPE, "~");
         d.aggregate("min(citext) -> citext", "The smallest value.", AggregateFunction.MIN);
         d.aggregate("max(citext) -> citext", "The largest value.", AggregateFunction.MAX);
         patterns(d);

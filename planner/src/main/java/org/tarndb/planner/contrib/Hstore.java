@@ -20,11 +20,13 @@ import org.tarndb.storage.type.DataType;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextScanner;
+import org.tarndb.storage.type.Utf8;
 
 /** The type {@code hstore}. A value is a sorted map from strings to nullable strings, which is never modified. */
 final class Hstore implements DataType {
     private static final Comparator<String> KEY_ORDER =
-            Comparator.comparingInt(Hstore::utf8Length).thenComparing(SqlType.TEXT::compare);
+            Comparator.comparingInt(Utf8::length).thenComparing(SqlType.TEXT::compare);
     private static final Pattern JSON_NUMBER = Pattern.compile("-?(0|[1-9]\\d*+)(\\.\\d++)?([eE][-+]?\\d++)?");
     private static final int ENTRY_BYTES = 136;
 
@@ -89,15 +91,6 @@ final class Hstore implements DataType {
         return json.append('}').toString();
     }
 
-    private static int utf8Length(@Nullable String text) {
-        int length = 0;
-        for (int i = 0; text != null && i < text.length(); i++) {
-            char c = text.charAt(i);
-            length += c < 0x80 ? 1 : c < 0x800 || Character.isSurrogate(c) ? 2 : 3;
-        }
-        return length;
-    }
-
     @Override
     public String name() {
         return "hstore";
@@ -137,9 +130,32 @@ final class Hstore implements DataType {
         return bytes;
     }
 
+    /** Parses {@code key => value, ...}, in which quotes are optional and a backslash escapes any character. */
     @Override
     public Object parse(String text) {
-        return new Parser(text).pairs();
+        TextScanner in = new TextScanner(text, ErrorCode.SYNTAX_ERROR, "syntax error in hstore");
+        Map<String, @Nullable String> pairs = empty();
+        while (in.skipSpaces()) {
+            in.require(in.peek() != '=', "Expected a key.");
+            String key = word(in, '=');
+            in.require(in.acceptToken("=>") && in.skipSpaces(), "Expected \"=>\" and a value.");
+            boolean quoted = in.peek() == '"';
+            String value = word(in, ',');
+            add(pairs, key, !quoted && value.equalsIgnoreCase("null") ? null : value);
+            in.require(!in.skipSpaces() || in.accept(','), "Expected a comma.");
+        }
+        return pairs;
+    }
+
+    /** Reads a string. Without quotes, it has at least one character and ends before a space or the delimiter. */
+    private static String word(TextScanner in, char delimiter) {
+        boolean quoted = in.accept('"');
+        StringBuilder word = new StringBuilder();
+        while (quoted ? !in.accept('"') : word.isEmpty() || (!in.atSpace() && in.peek() != delimiter)) {
+            in.accept('\\');
+            word.append(in.next());
+        }
+        return word.toString();
     }
 
     @Override
@@ -169,7 +185,9 @@ final class Hstore implements DataType {
     }
 
     private static int totalLength(List<@Nullable String> items) {
-        return items.stream().mapToInt(Hstore::utf8Length).sum();
+        return items.stream()
+                .mapToInt(item -> item == null ? 0 : Utf8.length(item))
+                .sum();
     }
 
     @Override
@@ -230,73 +248,5 @@ final class Hstore implements DataType {
             start = end / 2;
         }
         return fromArray(items);
-    }
-
-    /** A parser of {@code key => value, ...}, in which quotes are optional and a backslash escapes any character. */
-    private static final class Parser {
-        private static final String SPACES = " \t\n\r\f\u000B";
-
-        private final String text;
-        private int position;
-
-        Parser(String text) {
-            this.text = text;
-        }
-
-        Object pairs() {
-            Map<String, @Nullable String> pairs = empty();
-            while (skipSpaces()) {
-                require(peek() != '=');
-                String key = word('=');
-                require(skipSpaces() && text.startsWith("=>", position));
-                position += 2;
-                require(skipSpaces());
-                boolean quoted = peek() == '"';
-                String value = word(',');
-                add(pairs, key, !quoted && value.equalsIgnoreCase("null") ? null : value);
-                if (skipSpaces()) {
-                    require(peek() == ',');
-                    position++;
-                }
-            }
-            return pairs;
-        }
-
-        /** Reads a string. Without quotes, it has at least one character and ends before a space or the delimiter. */
-        private String word(char delimiter) {
-            boolean quoted = peek() == '"';
-            position += quoted ? 1 : 0;
-            StringBuilder word = new StringBuilder();
-            while (quoted ? peek() != '"' : word.isEmpty() || !atEnd(delimiter)) {
-                position += peek() == '\\' ? 1 : 0;
-                word.append(peek());
-                position++;
-            }
-            position += quoted ? 1 : 0;
-            return word.toString();
-        }
-
-        private boolean atEnd(char delimiter) {
-            return position == text.length() || peek() == delimiter || SPACES.indexOf(peek()) >= 0;
-        }
-
-        /** Returns whether any text remains. */
-        private boolean skipSpaces() {
-            while (position < text.length() && SPACES.indexOf(peek()) >= 0) {
-                position++;
-            }
-            return position < text.length();
-        }
-
-        private char peek() {
-            require(position < text.length());
-            return text.charAt(position);
-        }
-
-        private void require(boolean valid) {
-            if (!valid) {
-                throw new TarnException(ErrorCode.SYNTAX_ERROR, "syntax error in hstore at position " + position);
-            }
-        }
     }
 }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -137,17 +136,7 @@ public final class HstoreExtension extends BundledExtension {
                 "<@ hs_contained(hstore, hstore) -> boolean",
                 "Is contained by.",
                 a -> Hstore.of(a.value(1)).entrySet().containsAll(pairs(a).entrySet()));
-        Map.<String, IntPredicate>of(
-                        "hstore_eq", order -> order == 0,
-                        "hstore_ne", order -> order != 0,
-                        "#<# hstore_lt", order -> order < 0,
-                        "#<=# hstore_le", order -> order <= 0,
-                        "#># hstore_gt", order -> order > 0,
-                        "#>=# hstore_ge", order -> order >= 0)
-                .forEach((name, test) -> d.scalar(
-                        name + "(hstore, hstore) -> boolean",
-                        "Compares in sort order.",
-                        a -> test.test(TYPE.compare(a.value(0), a.value(1)))));
+        declareComparisons(d, TYPE, "#");
     }
 
     private static void conversions(Declarations d) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Locale;
 import org.tarndb.storage.type.ResultSize;
+import org.tarndb.storage.type.TsQueryType;
 
 /**
  * The trigrams of a text, in order. A word is a run of letters and digits, in lower case, with two spaces before it and
@@ -16,8 +17,6 @@ import org.tarndb.storage.type.ResultSize;
 final class Trigrams {
     /** Flips the sign of each byte, so that numeric order is the order of signed bytes. */
     private static final int SIGNS = 0x808080;
-
-    private static final int CRC_POLYNOMIAL = 0xEDB88320;
 
     /** The positions of the first trigrams of the words. */
     private final BitSet starts = new BitSet();
@@ -74,16 +73,8 @@ final class Trigrams {
         if ((a | b | c) < 0x80) {
             return (a << 16) | (b << 8) | c;
         }
-        // A CRC-32 that takes its table from the reflected polynomial, but shifts as if it were not reflected.
-        int crc = -1;
-        for (byte next : new String(new int[] {a, b, c}, 0, 3).getBytes(StandardCharsets.UTF_8)) {
-            int entry = ((crc >>> 24) ^ next) & 0xFF;
-            for (int bit = 0; bit < Byte.SIZE; bit++) {
-                entry = (entry >>> 1) ^ (-(entry & 1) & CRC_POLYNOMIAL);
-            }
-            crc = entry ^ (crc << 8);
-        }
-        return Integer.reverseBytes(~crc) >>> 8;
+        byte[] bytes = new String(new int[] {a, b, c}, 0, 3).getBytes(StandardCharsets.UTF_8);
+        return Integer.reverseBytes(TsQueryType.checksum(bytes)) >>> 8;
     }
 
     /** Returns the distinct trigrams in ascending order. */

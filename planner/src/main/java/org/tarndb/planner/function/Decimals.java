@@ -8,6 +8,7 @@ import java.math.RoundingMode;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.NonFinite;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -94,14 +95,9 @@ public final class Decimals {
         return x.setScale(scale, RoundingMode.HALF_UP);
     }
 
-    /** Returns the smallest scale that represents a value exactly. Unlike stripTrailingZeros, this is not quadratic. */
+    /** Returns the smallest scale that represents a value exactly. */
     public static int minScale(BigDecimal x) {
-        String digits = x.toPlainString();
-        int zeros = 0;
-        while (zeros < x.scale() && digits.charAt(digits.length() - 1 - zeros) == '0') {
-            zeros++;
-        }
-        return x.scale() - zeros;
+        return Math.max(0, Numbers.stripTrailingZeros(x).scale());
     }
 
     public static BigDecimal sqrt(BigDecimal x) {

@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.Volatility;
  * ceil ceiling(T) -> T for numeric, float8             an alias, one overload per type
  * md5(text) -> text; md5(bytea) -> text                several signatures
  * ||(text, text) -> text                               an operator
+ * $is_json(text) -> boolean                            an internal function, which only the binder calls
  * unnest(anyarray) -> setof anyelement                 rows of one column
  * json_each(json) -> table(key text, value json)       rows of several columns
  * }</pre>

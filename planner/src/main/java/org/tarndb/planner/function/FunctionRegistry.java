@@ -26,6 +26,11 @@ import org.tarndb.storage.type.TypeKind;
  * add values therefore do not pay for linking hundreds of implementations.
  */
 public final class FunctionRegistry {
+    /** The built-in functions whose parameters have names in PostgreSQL. The names of the others are only descriptive. */
+    private static final String ACCEPTS_NAMES =
+            "(jsonb_path|make|random|regexp)(_\\w+)?|array_sort|ts_(debug|stat)|uuidv7"
+                    + "|jsonb?_(array_elements|each|strip_nulls|insert|set)\\w*|pg_(identify_object|terminate_backend)";
+
     private final List<Index> builtIn;
     private final Index application;
 
@@ -117,16 +122,20 @@ public final class FunctionRegistry {
         return resolver.bind(chosen);
     }
 
-    /** Chooses the overload for a call whose last arguments have the specified names. */
+    /** Chooses the overload for a call in SQL text, whose last arguments have the specified names. */
     public ResolvedCall resolve(String name, List<SqlType> argumentTypes, List<String> argumentNames) {
-        if (argumentNames.isEmpty()) {
+        if (Signature.isInternal(name)) {
+            throw new OverloadResolver(name, argumentTypes).undefined();
+        } else if (argumentNames.isEmpty()) {
             return resolve(name, argumentTypes);
         }
         Map<FunctionDefinition, FunctionDefinition> originals = new HashMap<>();
+        boolean acceptsNames =
+                name.matches(ACCEPTS_NAMES) || !application.find(name).isEmpty();
         for (FunctionDefinition overload : overloads(name)) {
             Signature reordered =
                     overload.signature().reorder(argumentTypes.size() - argumentNames.size(), argumentNames);
-            if (reordered != null) {
+            if (reordered != null && (acceptsNames || overload.extension() != null)) {
                 originals.put(overload.withSignature(reordered), overload);
             }
         }
@@ -213,6 +222,7 @@ public final class FunctionRegistry {
     private @Nullable String spellingHint(String name) {
         List<String> names = Stream.concat(builtIn.stream(), Stream.of(application))
                 .flatMap(index -> index.byName().keySet().stream())
+                .filter(known -> !Signature.isInternal(known))
                 .map(known -> known.toUpperCase(Locale.ROOT))
                 .sorted()
                 .toList();
@@ -236,7 +246,8 @@ public final class FunctionRegistry {
             return Declarations.of(library).stream()
                     .flatMap(declaration -> Signature.parseAll(declaration.signature, extension).stream()
                             .filter(signature -> Signature.isOperator(signature.name()) == operators
-                                    && (extension == null || !signature.name().startsWith("[")))
+                                    && !Signature.isInternal(signature.name())
+                                    && !signature.name().startsWith("["))
                             .map(signature -> new FunctionInfo(
                                     schema,
                                     signature.name(),

@@ -91,6 +91,11 @@ record Signature(String name, List<Parameter> parameters, int required, boolean 
         return parts;
     }
 
+    /** Returns whether a function only implements some syntax, so that SQL cannot call it by name. */
+    static boolean isInternal(String name) {
+        return name.startsWith("$");
+    }
+
     static boolean isOperator(String name) {
         return !name.isEmpty() && "+-*/<>=~!@#%^&|`?".indexOf(name.charAt(0)) >= 0;
     }

@@ -121,15 +121,17 @@ class FunctionContractTest {
     }
 
     /**
-     * Returns the immutable scalar overloads, and the stable ones with several parameters. The others may need a
-     * running statement.
+     * Returns the immutable scalar overloads, and the stable ones with several parameters. The others, and those
+     * that read the clock, may need a running statement. Internal functions receive only arguments from the binder.
      */
     private static List<Signature> signatures() {
         List<Signature> signatures = new ArrayList<>();
         for (FunctionLibrary library : BuiltinFunctions.LIBRARIES) {
             for (Declaration declaration : Declarations.of(library)) {
                 if (declaration.kind == FunctionDefinition.Kind.SCALAR
-                        && declaration.volatility != Volatility.VOLATILE) {
+                        && declaration.volatility != Volatility.VOLATILE
+&& declaration.input != Function.Input.CLOCK
+&& !Signature.isInternal(declaration.signature)) {
                     Signature.parseAll(declaration.signature, null).stream()
                             .filter(signature -> declaration.volatility == Volatility.IMMUTABLE
                                     || signature.parameters().size() > 1)

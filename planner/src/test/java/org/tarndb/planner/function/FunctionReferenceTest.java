@@ -54,7 +54,9 @@ class FunctionReferenceTest {
                     .append(Objects.requireNonNull(
                             HEADINGS.get(library.getClass().getSimpleName()), "missing heading"))
                     .append("\n\n");
-            Declarations.of(library).forEach(declaration -> expected.append(entry(declaration)));
+            Declarations.of(library).stream()
+                    .filter(declaration -> !Signature.isInternal(declaration.signature))
+                    .forEach(declaration -> expected.append(entry(declaration)));
         }
         if (Boolean.getBoolean("record")) {
             Files.writeString(PAGE, expected);

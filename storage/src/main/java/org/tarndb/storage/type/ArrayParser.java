@@ -19,6 +19,7 @@ final class ArrayParser {
     private static final Pattern BOUNDS = Pattern.compile("(?:([-+]?\\d++):)?([-+]?\\d++)]");
 
     private final String text;
+    private final TextScanner in;
     private final SqlType elementType;
     private final ZoneId zone;
     private final TextStyle style;
@@ -29,10 +30,10 @@ final class ArrayParser {
     private final long[] lengths = new long[ArrayShape.MAX_DIMENSIONS];
 
     private int dimensions;
-    private int position;
 
     ArrayParser(String text, SqlType elementType, ZoneId zone, TextStyle style) {
         this.text = text;
+        this.in = new TextScanner(text, ErrorCode.INVALID_TEXT_REPRESENTATION, "malformed array literal");
         this.elementType = elementType;
         this.zone = zone;
         this.style = style;
@@ -43,15 +44,14 @@ final class ArrayParser {
 
     List<@Nullable Object> parse() {
         ArrayShape declared = ArrayShape.EMPTY;
-        if (accept('[')) {
+        if (in.acceptToken("[")) {
             declared = bounds(1);
-            require(accept('='), "Missing \"=\" after array dimensions.");
+            in.require(in.acceptToken("="), "Missing \"=\" after array dimensions.");
         }
-        require(accept('{'), "Array value must start with \"{\" or dimension information.");
+        in.require(in.acceptToken("{"), "Array value must start with \"{\" or dimension information.");
         items(1);
-        skipSpaces();
-        require(position == text.length(), "Unexpected text after the closing brace.");
-        require(
+        in.requireEnd();
+        in.require(
                 declared.size() == 0 || Arrays.equals(declared.lengths(), Arrays.copyOf(lengths, dimensions)),
                 "Specified array dimensions do not match array contents.");
         return (declared.size() == 0 ? ArrayShape.ofLengths(Arrays.copyOf(lengths, dimensions)) : declared)
@@ -61,15 +61,14 @@ final class ArrayParser {
     /** Reads the bounds of this dimension, after the opening bracket, and those of the following ones. */
     private ArrayShape bounds(int depth) {
         ArrayShape.checkDimensions(depth);
-        Matcher bounds = BOUNDS.matcher(text).region(position, text.length());
-        require(bounds.lookingAt(), "Invalid array dimensions.");
-        position = bounds.end();
+        Matcher bounds = BOUNDS.matcher(text);
+        in.require(in.acceptMatch(bounds), "Invalid array dimensions.");
         long lower = bounds.group(1) == null ? 1 : bound(bounds.group(1));
         long upper = bound(bounds.group(2));
         if (upper < lower) {
             throw new TarnException(ErrorCode.ARRAY_SUBSCRIPT_ERROR, "upper bound cannot be less than lower bound");
         }
-        return (accept('[') ? bounds(depth + 1) : ArrayShape.EMPTY).nestedIn(lower, upper - lower + 1);
+        return (in.acceptToken("[") ? bounds(depth + 1) : ArrayShape.EMPTY).nestedIn(lower, upper - lower + 1);
     }
 
     private static int bound(String digits) {
@@ -86,9 +85,9 @@ final class ArrayParser {
         requireRectangular(depth <= dimensions || values.elements().isEmpty());
         dimensions = Math.max(dimensions, depth);
         int count = 0;
-        while (!accept('}')) {
-            require(count++ == 0 || accept(','), "Expected \",\" or \"}\".");
-            if (accept('{')) {
+        while (!in.acceptToken("}")) {
+            in.require(count++ == 0 || in.acceptToken(","), "Expected \",\" or \"}\".");
+            if (in.acceptToken("{")) {
                 items(depth + 1);
             } else {
                 requireRectangular(depth == dimensions);
@@ -100,36 +99,14 @@ final class ArrayParser {
     }
 
     private @Nullable Object element() {
-        require(element.region(position, text.length()).lookingAt(), "Expected an array element.");
-        position = element.end();
+        in.require(in.acceptMatch(element), "Expected an array element.");
         String unquoted = element.group(2);
         String content =
                 ESCAPE.matcher(unquoted != null ? unquoted : element.group(1)).replaceAll("$1");
         return "null".equalsIgnoreCase(unquoted) ? null : elementType.input(content, zone, style);
     }
 
-    private void skipSpaces() {
-        while (position < text.length() && NestedType.isSpace(text.charAt(position))) {
-            position++;
-        }
-    }
-
-    private boolean accept(char expected) {
-        skipSpaces();
-        boolean found = position < text.length() && text.charAt(position) == expected;
-        position += found ? 1 : 0;
-        return found;
-    }
-
     private void requireRectangular(boolean condition) {
-        require(condition, "Multidimensional arrays must have sub-arrays with matching dimensions.");
-    }
-
-    private void require(boolean condition, String detail) {
-        if (!condition) {
-            throw new TarnException(
-                            ErrorCode.INVALID_TEXT_REPRESENTATION, "malformed array literal: " + Casts.quote(text))
-                    .withDetail(detail);
-        }
+        in.require(condition, "Multidimensional arrays must have sub-arrays with matching dimensions.");
     }
 }

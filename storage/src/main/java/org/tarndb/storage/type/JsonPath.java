@@ -1,5 +1,7 @@
 package org.tarndb.storage.type;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -44,6 +46,23 @@ public final class JsonPath {
         @Override
         public boolean isPredicate() {
             return operator.precedence <= Operator.EQUAL.precedence;
+        }
+
+        public boolean isLogical() {
+            return operator == Operator.AND || operator == Operator.OR;
+        }
+
+        /** Returns the operands. A chain such as {@code a || b || c} can be too long for recursion, so it is flattened. */
+        public List<Node> operands() {
+            Deque<Node> operands = new ArrayDeque<>(2);
+            Binary link = this;
+            while (isLogical() && link.left instanceof Binary next && next.operator == operator) {
+                operands.push(link.right);
+                link = next;
+            }
+            operands.push(link.right);
+            operands.push(link.left);
+            return List.copyOf(operands);
         }
     }
 
@@ -204,8 +223,12 @@ public final class JsonPath {
         if (node instanceof Unary sign) {
             printOperand(out.append(sign.operator), sign.operand, sign.operator);
         } else if (node instanceof Binary binary) {
-            printOperand(out, binary.left, binary.operator);
-            printOperand(out.append(' ').append(binary.operator).append(' '), binary.right, binary.operator);
+            List<Node> operands = binary.operands();
+            printOperand(out.append("(".repeat(operands.size() - 2)), operands.get(0), binary.operator);
+            for (int i = 1; i < operands.size(); i++) {
+                out.append(i > 1 ? ") " : " ").append(binary.operator).append(' ');
+                printOperand(out, operands.get(i), binary.operator);
+            }
         } else if (node instanceof LikeRegex like) {
             print(out, like.operand, true);
             out.append(" like_regex ").append(JsonText.quote(like.pattern));

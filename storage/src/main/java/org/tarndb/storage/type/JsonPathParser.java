@@ -101,8 +101,9 @@ final class JsonPathParser {
         } else if (node instanceof LikeRegex like) {
             check(like.operand(), depth + 1, inFilter, inSubscript);
         } else if (node instanceof Binary binary) {
-            check(binary.left(), depth + 1, inFilter, inSubscript);
-            check(binary.right(), depth + 1, inFilter, inSubscript);
+            for (Node operand : binary.operands()) {
+                check(operand, depth + 1, inFilter, inSubscript);
+            }
         } else if (node instanceof Chain chain) {
             int end = depth + chain.steps().size();
             check(chain.start(), end, inFilter, inSubscript);
@@ -125,7 +126,13 @@ final class JsonPathParser {
             throw tooDeep();
         }
         reserve(NODE_BYTES);
-        Node left = operand();
+        Node node = operators(operand(), precedence);
+        recursion--;
+        return node;
+    }
+
+    private Node operators(Node first, int precedence) {
+        Node left = first;
         while (true) {
             Operator operator = binaryOperator(precedence);
             if (operator == Operator.STARTS_WITH) {
@@ -140,7 +147,6 @@ final class JsonPathParser {
             } else if (precedence <= Operator.EQUAL.precedence && keyword("like_regex")) {
                 left = likeRegex(expression(left), string(), keyword("flag") ? string() : "");
             } else {
-                recursion--;
                 return left;
             }
         }
@@ -184,7 +190,10 @@ final class JsonPathParser {
         if (negated) {
             return new Unary(Operator.NOT, predicate(enclosed()));
         }
-        Node start = peek() == '(' ? enclosed() : primary();
+        return suffixes(peek() == '(' ? enclosed() : primary());
+    }
+
+    private Node suffixes(Node start) {
         if (start.isPredicate() && keyword("is")) {
             require(keyword("unknown"));
             return new Unary(Operator.IS_UNKNOWN, start);
@@ -202,10 +211,19 @@ final class JsonPathParser {
                 : new Chain(start instanceof Chain chain ? chain.start() : start, List.copyOf(steps));
     }
 
+    /** Reads consecutive opening parentheses in a loop, because the canonical text has one for each operand of a chain. */
     private Node enclosed() {
-        require(accept("("));
+        int open = 0;
+        while (accept("(")) {
+            open++;
+        }
+        require(open > 0);
         Node node = operation(0);
         require(accept(")"));
+        while (--open > 0) {
+            node = operators(suffixes(node), 0);
+            require(accept(")"));
+        }
         return node;
     }
 

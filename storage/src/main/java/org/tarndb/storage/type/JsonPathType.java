@@ -1,8 +1,6 @@
 package org.tarndb.storage.type;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -59,12 +57,6 @@ final class JsonPathType extends SqlType {
         if (data.get() != BINARY_VERSION) {
             throw new TarnException(ErrorCode.INVALID_BINARY_REPRESENTATION, "unsupported jsonpath version number");
         }
-        try {
-            return JsonPath.parse(
-                    StandardCharsets.UTF_8.newDecoder().decode(data).toString());
-        } catch (CharacterCodingException e) {
-            throw new TarnException(
-                    ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"", e);
-        }
+        return JsonPath.parse(Utf8.decodeStrictly(data));
     }
 }

@@ -46,11 +46,7 @@ abstract class NestedType extends SqlType {
 
     /** Returns whether the text of an element is empty, or contains white space or one of the special characters. */
     static boolean needsQuotes(String text, String special) {
-        return text.isEmpty() || text.chars().anyMatch(c -> isSpace(c) || special.indexOf(c) >= 0);
-    }
-
-    static boolean isSpace(int c) {
-        return c == ' ' || (c >= '\t' && c <= '\r');
+        return text.isEmpty() || text.chars().anyMatch(c -> TextScanner.isSpace(c) || special.indexOf(c) >= 0);
     }
 
     @Override

@@ -75,6 +75,16 @@ public final class Numbers {
         return rounded;
     }
 
+    /** Returns the same as {@link BigDecimal#stripTrailingZeros}, which takes quadratic time for long numbers. */
+    public static BigDecimal stripTrailingZeros(BigDecimal value) {
+        BigDecimal result = value;
+        for (int zeros = Integer.highestOneBit(value.precision()); value.precision() > 32 && zeros > 0; zeros /= 2) {
+            BigInteger[] parts = result.unscaledValue().divideAndRemainder(BigInteger.TEN.pow(zeros));
+            result = parts[1].signum() == 0 ? new BigDecimal(parts[0], result.scale() - zeros) : result;
+        }
+        return result.stripTrailingZeros();
+    }
+
     /** Rounds to single precision if the type is REAL, and rejects overflow and underflow. */
     public static double toApproximate(double value, SqlType type) {
         double narrowed = type.kind() == TypeKind.REAL ? (float) value : value;

@@ -76,7 +76,9 @@ final class NumericType extends SqlType {
 
     @Override
     public Object hashKey(Object value) {
-        return value instanceof BigDecimal number ? number.stripTrailingZeros() : (Object) Numbers.toDouble(value);
+        return value instanceof BigDecimal number
+                ? Numbers.stripTrailingZeros(number)
+                : (Object) Numbers.toDouble(value);
     }
 
     @Override

@@ -103,82 +103,42 @@ public final class RangeType extends SqlType {
 
     @Override
     Object input(String text, ZoneId zone, TextStyle style) {
-        Parser parser = new Parser(text, zone, style);
-        return isMultirange() ? parser.multirange() : parser.range(true);
+        TextScanner in = new TextScanner(
+                text,
+                ErrorCode.INVALID_TEXT_REPRESENTATION,
+                isMultirange() ? "malformed multirange literal" : "malformed range literal");
+        if (!isMultirange()) {
+            return readRange(in, zone, style);
+        }
+        in.require(in.acceptToken("{"), "Missing left brace.");
+        Multirange.Union union = new Multirange.Union(subtype);
+        if (!in.acceptToken("}")) {
+            do {
+                union.add(readRange(in, zone, style));
+            } while (in.acceptToken(","));
+            in.require(in.acceptToken("}"), "Expected comma or end of multirange.");
+        }
+        in.requireEnd();
+        return union.result();
     }
 
-    private final class Parser {
-        private final String text;
-        private final ZoneId zone;
-        private final TextStyle style;
-        private int at;
-
-        Parser(String text, ZoneId zone, TextStyle style) {
-            this.text = text;
-            this.zone = zone;
-            this.style = style;
+    private Multirange readRange(TextScanner in, ZoneId zone, TextStyle style) {
+        boolean isEmpty = in.acceptToken(EMPTY);
+        boolean lowerInclusive = !isEmpty && in.accept('[');
+        in.require(isEmpty || lowerInclusive || in.accept('('), "Missing left parenthesis or bracket.");
+        String lower = isEmpty ? null : in.field(",)]");
+        in.require(isEmpty || in.accept(','), "Missing comma after lower bound.");
+        String upper = isEmpty ? null : in.field(",)]");
+        boolean upperInclusive = !isEmpty && in.accept(']');
+        in.require(isEmpty || upperInclusive || in.accept(')'), "Too many commas.");
+        if (!isMultirange()) {
+            in.requireEnd(); // As in PostgreSQL, this error precedes those of the bounds.
         }
+        return isEmpty ? empty() : range(bound(lower, zone, style), lowerInclusive, bound(upper, zone, style), upperInclusive);
+    }
 
-        Multirange multirange() {
-            require(accept("{"), "Missing left brace.");
-            Multirange.Union union = new Multirange.Union(subtype);
-            if (!accept("}")) {
-                do {
-                    union.add(range(false));
-                } while (accept(","));
-                require(accept("}"), "Expected comma or end of multirange.");
-            }
-            requireEnd();
-            return union.result();
-        }
-
-        Multirange range(boolean isWholeText) {
-            boolean isEmpty = accept(EMPTY);
-            boolean lowerInclusive = !isEmpty && accept("[");
-            require(isEmpty || lowerInclusive || accept("("), "Missing left parenthesis or bracket.");
-            String lower = isEmpty ? null : bound();
-            require(isEmpty || accept(","), "Missing comma after lower bound.");
-            String upper = isEmpty ? null : bound();
-            boolean upperInclusive = !isEmpty && accept("]");
-            require(isEmpty || upperInclusive || accept(")"), "Too many commas.");
-            if (isWholeText) {
-                requireEnd();
-            }
-            return isEmpty ? empty() : RangeType.this.range(value(lower), lowerInclusive, value(upper), upperInclusive);
-        }
-
-        private @Nullable String bound() {
-            StringBuilder content = new StringBuilder();
-            int start = at;
-            at = RowType.readField(text, start, ",)]", content);
-            require(at < text.length(), "Unexpected end of input.");
-            return at == start ? null : content.toString();
-        }
-
-        private @Nullable Object value(@Nullable String bound) {
-            return bound == null ? null : subtype.parse(bound, zone, style);
-        }
-
-        private boolean accept(String token) {
-            at = RowType.skipSpaces(text, at);
-            boolean found = text.regionMatches(true, at, token, 0, token.length());
-            at += found ? token.length() : 0;
-            return found;
-        }
-
-        private void requireEnd() {
-            require(RowType.skipSpaces(text, at) == text.length(), "Junk after the end of the value.");
-        }
-
-        private void require(boolean condition, String detail) {
-            if (!condition) {
-                throw new TarnException(
-                                ErrorCode.INVALID_TEXT_REPRESENTATION,
-                                "malformed " + (isMultirange() ? "multirange" : "range") + " literal: "
-                                        + Casts.quote(text))
-                        .withDetail(detail);
-            }
-        }
+    private @Nullable Object bound(@Nullable String text, ZoneId zone, TextStyle style) {
+        return text == null ? null : subtype.parse(text, zone, style);
     }
 
     @Override

@@ -72,54 +72,17 @@ final class RowType extends NestedType {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "input of anonymous composite types is not supported");
         }
-        int at = skipSpaces(text, 0);
-        require(text.startsWith("(", at++), text, "Missing left parenthesis.");
+        TextScanner in = new TextScanner(text, ErrorCode.INVALID_TEXT_REPRESENTATION, "malformed record literal");
+        in.require(in.acceptToken("("), "Missing left parenthesis.");
         List<@Nullable Object> values = new ArrayList<>();
         for (Field field : fields) {
-            require(values.isEmpty() || text.startsWith(",", at++), text, "Too few columns.");
-            StringBuilder content = new StringBuilder();
-            int start = at;
-            at = readField(text, start, ",)", content);
-            require(at < text.length(), text, "Unexpected end of input.");
-            values.add(at == start ? null : field.type().parse(content.toString(), zone, style));
+            in.require(values.isEmpty() || in.accept(','), "Too few columns.");
+            String content = in.field(",)");
+            values.add(content == null ? null : field.type().parse(content, zone, style));
         }
-        require(text.startsWith(")", at), text, "Too many columns.");
-        require(skipSpaces(text, at + 1) == text.length(), text, "Junk after right parenthesis.");
+        in.require(in.accept(')'), "Too many columns.");
+        in.requireEnd();
         return constrainFields(values, false);
-    }
-
-    /** Appends the unescaped text of a field, and returns the offset of its delimiter or else the text's length. */
-    static int readField(String text, int start, String delimiters, StringBuilder content) {
-        boolean quoted = false;
-        for (int at = start; at < text.length(); at++) {
-            char c = text.charAt(at);
-            if (!quoted && delimiters.indexOf(c) >= 0) {
-                return at;
-            } else if ((c == '\\' && at + 1 < text.length()) || (quoted && text.startsWith("\"\"", at))) {
-                content.append(text.charAt(++at));
-            } else if (c == '"') {
-                quoted = !quoted;
-            } else {
-                content.append(c);
-            }
-        }
-        return text.length();
-    }
-
-    static int skipSpaces(String text, int start) {
-        int at = start;
-        while (at < text.length() && isSpace(text.charAt(at))) {
-            at++;
-        }
-        return at;
-    }
-
-    private static void require(boolean condition, String text, String detail) {
-        if (!condition) {
-            throw new TarnException(
-                            ErrorCode.INVALID_TEXT_REPRESENTATION, "malformed record literal: " + Casts.quote(text))
-                    .withDetail(detail);
-        }
     }
 
     @Override

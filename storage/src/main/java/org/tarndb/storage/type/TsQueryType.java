@@ -37,9 +37,9 @@ public final class TsQueryType extends SqlType {
     }
 
     /** Returns PostgreSQL's variant of CRC-32, which shifts left although its table is the reflected one. */
-    private static int checksum(byte[] lexeme) {
+    public static int checksum(byte[] bytes) {
         int crc = -1;
-        for (byte b : lexeme) {
+        for (byte b : bytes) {
             int term = (crc >>> 24 ^ b) & 0xFF;
             for (int bit = 0; bit < Byte.SIZE; bit++) {
                 term = term >>> 1 ^ (-(term & 1) & CRC_POLYNOMIAL);
@@ -84,11 +84,11 @@ public final class TsQueryType extends SqlType {
                     if (tag == 1) {
                         int weights = data.get();
                         boolean prefix = data.get() != 0;
-                        TsScanner.require(weights >>> TsVector.WEIGHTS.length() == 0);
+                        TsScanner.requireValid(weights >>> TsVector.WEIGHTS.length() == 0);
                         return TsQuery.lexeme(TsScanner.readTerminated(data), weights, prefix);
                     }
                     int code = data.get();
-                    TsScanner.require(tag == 2 && code >= Kind.NOT.ordinal() && code <= Kind.PHRASE.ordinal());
+                    TsScanner.requireValid(tag == 2 && code >= Kind.NOT.ordinal() && code <= Kind.PHRASE.ordinal());
                     return new Operator(Kind.values()[code], code == Kind.PHRASE.ordinal() ? data.getChar() : 0);
                 },
                 () -> 0);
@@ -107,7 +107,7 @@ public final class TsQueryType extends SqlType {
         Deque<Object> stack = new ArrayDeque<>();
         for (int i = 0; i < size; i++) {
             Object node = nodes.get();
-            TsScanner.require(i == 0 || stack.getLast() instanceof Operator);
+            TsScanner.requireValid(i == 0 || stack.getLast() instanceof Operator);
             while (node instanceof TsQuery operand && !stack.isEmpty()) {
                 if (stack.peek() instanceof TsQuery right) {
                     stack.pop();
@@ -123,7 +123,7 @@ public final class TsQueryType extends SqlType {
             }
             stack.push(node);
         }
-        TsScanner.require(size == 0 || stack.peekLast() instanceof TsQuery);
+        TsScanner.requireValid(size == 0 || stack.peekLast() instanceof TsQuery);
         return size == 0 ? TsQuery.EMPTY : (TsQuery) stack.pop();
     }
 

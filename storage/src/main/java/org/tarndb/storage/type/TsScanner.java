@@ -2,56 +2,22 @@ package org.tarndb.storage.type;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** A reader for the text forms of {@code tsvector} and {@code tsquery}, and the helpers for their other forms. */
-final class TsScanner {
-    private final String text;
+final class TsScanner extends TextScanner {
     private final TypeKind type;
-    private int at;
 
     TsScanner(String text, TypeKind type) {
-        this.text = text;
+        super(text, ErrorCode.SYNTAX_ERROR, "syntax error in " + type.sqlName());
         this.type = type;
-    }
-
-    /** Returns the next character, or a space at the end. */
-    char peek() {
-        return at < text.length() ? text.charAt(at) : ' ';
-    }
-
-    boolean atSpace() {
-        return Character.isWhitespace(peek());
-    }
-
-    /** Skips white space, and returns whether any text remains. */
-    boolean skipSpaces() {
-        while (at < text.length() && atSpace()) {
-            at++;
-        }
-        return at < text.length();
-    }
-
-    boolean accept(char expected) {
-        boolean found = peek() == expected;
-        at += found ? 1 : 0;
-        return found;
     }
 
     void expect(char expected) {
         if (!accept(expected)) {
             throw syntaxError();
         }
-    }
-
-    private char next() {
-        if (at == text.length()) {
-            throw syntaxError();
-        }
-        return text.charAt(at++);
     }
 
     boolean atDigit() {
@@ -72,9 +38,7 @@ final class TsScanner {
 
     /** Reads the letter of a weight, or returns -1. */
     int weight() {
-        int weight = TsVector.weightOf(peek());
-        at += weight < 0 ? 0 : 1;
-        return weight;
+        return TsVector.weightOf(peek()) < 0 ? -1 : TsVector.weightOf(next());
     }
 
     /** Reads a quoted or unquoted lexeme. */
@@ -98,11 +62,6 @@ final class TsScanner {
         return word.toString();
     }
 
-    TarnException syntaxError() {
-        return new TarnException(
-                ErrorCode.SYNTAX_ERROR, "syntax error in " + type.sqlName() + ": " + Casts.quote(text));
-    }
-
     static void appendQuoted(StringBuilder out, String lexeme) {
         out.append('\'').append(lexeme.replace("\\", "\\\\").replace("'", "''")).append('\'');
     }
@@ -121,17 +80,12 @@ final class TsScanner {
             out.write(b);
         }
         byte[] lexeme = out.toByteArray();
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(lexeme));
-        } catch (CharacterCodingException e) {
-            throw new TarnException(
-                    ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"", e);
-        }
-        require(lexeme.length > 0);
+        Utf8.decodeStrictly(ByteBuffer.wrap(lexeme));
+        requireValid(lexeme.length > 0);
         return lexeme;
     }
 
-    static void require(boolean valid) {
+    static void requireValid(boolean valid) {
         if (!valid) {
             throw new TarnException(ErrorCode.INVALID_BINARY_REPRESENTATION, "invalid binary text search value");
         }

@@ -116,13 +116,13 @@ final class TsVectorType extends SqlType {
     public Object receive(ByteBuffer data) {
         TsVector.Builder vector = new TsVector.Builder();
         int size = data.getInt();
-        TsScanner.require(size >= 0);
+        TsScanner.requireValid(size >= 0);
         for (int i = 0; i < size; i++) {
             byte[] lexeme = TsScanner.readTerminated(data);
             vector.addAll(lexeme);
             for (int count = data.getChar(); count > 0; count--) {
                 int occurrence = data.getChar();
-                TsScanner.require(TsVector.position(occurrence) > 0);
+                TsScanner.requireValid(TsVector.position(occurrence) > 0);
                 vector.add(lexeme, occurrence);
             }
         }

@@ -1,11 +1,13 @@
 package org.tarndb.storage.type;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** UTF-8 conversion that rejects invalid strings instead of replacing characters. */
-final class Utf8 {
+public final class Utf8 {
     private Utf8() {}
 
     /**
@@ -28,6 +30,16 @@ final class Utf8 {
         return new String(bytes, offset, length, StandardCharsets.UTF_8);
     }
 
+    /** Decodes untrusted bytes. Throws CHARACTER_NOT_IN_REPERTOIRE if they are malformed. */
+    public static String decodeStrictly(ByteBuffer bytes) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+        } catch (CharacterCodingException e) {
+            throw new TarnException(
+                    ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"", e);
+        }
+    }
+
     private static void rejectLoneSurrogatesIfReplaced(String text, byte[] bytes) {
         for (byte b : bytes) {
             if (b == '?') {
@@ -47,7 +59,7 @@ final class Utf8 {
     }
 
     /** Returns the encoded length in bytes. */
-    static int length(String text) {
+    public static int length(String text) {
         int length = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

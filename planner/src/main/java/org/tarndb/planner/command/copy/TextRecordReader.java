@@ -3,13 +3,10 @@ package org.tarndb.planner.command.copy;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Utf8;
 
 /** A reader for PostgreSQL's text format, in which a backslash escapes special characters. */
 final class TextRecordReader extends RecordReader {
@@ -119,11 +116,6 @@ final class TextRecordReader extends RecordReader {
             bytes.put((byte)
                     (number.startsWith("x") ? Integer.parseInt(number.substring(1), 16) : Integer.parseInt(number, 8)));
         }
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
-        } catch (CharacterCodingException e) {
-            throw new TarnException(
-                    ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF-8\"", e);
-        }
+        return Utf8.decodeStrictly(bytes.flip());
     }
 }

@@ -33,7 +33,6 @@ import org.tarndb.storage.type.ZonedTimes;
 
 /** The operators and functions on dates, times and intervals. */
 final class DateTimeFunctions implements FunctionLibrary {
-    private static final String DATE_FIELDS = "year integer, month integer, day integer";
     private static final String TIME_FIELDS = "hour integer, min integer, sec float8";
 
     @Override
@@ -201,16 +200,17 @@ final class DateTimeFunctions implements FunctionLibrary {
 
     private static void constructors(Declarations d) {
         d.scalar(
-                "make_date(" + DATE_FIELDS + ") -> date",
+                "make_date(year integer, month integer, day integer) -> date",
                 "Creates a date. Negative years are BC.",
                 DateTimeFunctions::makeDate);
         d.scalar("make_time(" + TIME_FIELDS + ") -> time", "Creates a time.", a -> makeTime(a, 0));
         d.scalar(
-                "make_timestamp(" + DATE_FIELDS + ", " + TIME_FIELDS + ") -> timestamp",
+                "make_timestamp(year integer, month integer, mday integer, " + TIME_FIELDS + ") -> timestamp",
                 "Creates a timestamp.",
                 DateTimeFunctions::makeTimestamp);
         d.scalar(
-                        "make_timestamptz(" + DATE_FIELDS + ", " + TIME_FIELDS + " [, text]) -> timestamptz",
+                        "make_timestamptz(year integer, month integer, mday integer, " + TIME_FIELDS
+                                + " [, timezone text]) -> timestamptz",
                         "Creates a timestamp in the specified or the session time zone.",
                         DateTimeFunctions::makeInstant)
                 .stable(Input.TIME_ZONE);

@@ -40,7 +40,7 @@ final class JsonFunctions implements FunctionLibrary {
 
     /** Returns a signature for {@code json} together with the same signature for {@code jsonb}. */
     static String both(String signature) {
-        return signature + "; " + signature.replace("json", "jsonb");
+        return signature + "; " + signature.replace("json", "jsonb").replace("from_jsonb", "from_json");
     }
 
     private static void declareAccess(Declarations d) {
@@ -83,11 +83,11 @@ final class JsonFunctions implements FunctionLibrary {
 
     private static void declareExpansion(Declarations d) {
         d.setReturning(
-                both("json_array_elements(json) -> table(value json)"),
+                both("json_array_elements(from_json json) -> table(value json)"),
                 "Returns the elements of an array.",
                 a -> SeriesFunctions.rows(JsonValues.elements(a.value(0)).stream()));
         d.setReturning(
-                both("json_array_elements_text(json) -> table(value text)"),
+                both("json_array_elements_text(from_json json) -> table(value text)"),
                 "Returns the elements of an array as text.",
                 a -> SeriesFunctions.rows(
                         JsonValues.elements(a.value(0)).stream().map(JsonValues::text)));
@@ -97,11 +97,11 @@ final class JsonFunctions implements FunctionLibrary {
                 a -> SeriesFunctions.rows(
                         JsonValues.members(a.value(0)).stream().map(Map.Entry::getKey)));
         d.setReturning(
-                both("json_each(json) -> table(key text, value json)"),
+                both("json_each(from_json json) -> table(key text, value json)"),
                 "Returns the members of an object.",
                 a -> each(a.value(0), false));
         d.setReturning(
-                both("json_each_text(json) -> table(key text, value text)"),
+                both("json_each_text(from_json json) -> table(key text, value text)"),
                 "Returns the members of an object as text.",
                 a -> each(a.value(0), true));
         d.setReturning(
@@ -176,17 +176,17 @@ final class JsonFunctions implements FunctionLibrary {
                 "Removes the value at a path.",
                 a -> JsonbOperations.remove(jsonb(a, 0), editedPath(a)));
         d.scalar(
-                "jsonb_set(jsonb, path text[], replacement jsonb, create_if_missing boolean = true) -> jsonb",
+                "jsonb_set(jsonb_in jsonb, path text[], replacement jsonb, create_if_missing boolean = true) -> jsonb",
                 "Sets the value at a path.",
                 a -> set(a, jsonb(a, 2)));
         d.scalar(
-                        "jsonb_set_lax(jsonb, path text[], replacement jsonb, create_if_missing boolean = true,"
+                        "jsonb_set_lax(jsonb_in jsonb, path text[], replacement jsonb, create_if_missing boolean = true,"
                                 + " null_value_treatment text = 'use_json_null') -> jsonb",
                         "Sets the value at a path, with a choice of how to treat a NULL replacement.",
                         JsonFunctions::setLax)
                 .acceptsNulls();
         d.scalar(
-                "jsonb_insert(jsonb, path text[], replacement jsonb, insert_after boolean = false) -> jsonb",
+                "jsonb_insert(jsonb_in jsonb, path text[], replacement jsonb, insert_after boolean = false) -> jsonb",
                 "Inserts an element or a new member.",
                 a -> JsonbOperations.edit(
                         jsonb(a, 0), editedPath(a), a.bool(3) ? Edit.INSERT_AFTER : Edit.INSERT_BEFORE, jsonb(a, 2)));
@@ -232,43 +232,39 @@ final class JsonFunctions implements FunctionLibrary {
                         a -> new JsonWriter(a).value(a.value(0), a.type(0)).result())
                 .stable(Input.TIME_ZONE);
         d.scalar(
-                        both("json_construct_array(absent_on_null boolean, unique_keys boolean [, any...]) -> json"),
+                        both("$json_construct_array(absent_on_null boolean, unique_keys boolean [, any...]) -> json"),
                         "Implements `JSON_ARRAY`.",
                         a -> buildArray(a, 2, a.bool(0)))
                 .neverNull()
                 .stable(Input.TIME_ZONE);
         d.scalar(
-                        both("json_construct_object(absent_on_null boolean, unique_keys boolean [, any...]) -> json"),
+                        both("$json_construct_object(absent_on_null boolean, unique_keys boolean [, any...]) -> json"),
                         "Implements `JSON_OBJECT`.",
                         a -> buildObject(a, 2, a.bool(0), a.bool(1)))
                 .neverNull()
                 .stable(Input.TIME_ZONE);
-        d.scalar(both("json_collect(anyarray) -> json"), "Implements `JSON_ARRAY` of a query.", JsonFunctions::collect)
+        d.scalar(both("$json_collect(anyarray) -> json"), "Implements `JSON_ARRAY` of a query.", JsonFunctions::collect)
                 .mayReturnNull()
                 .stable(Input.TIME_ZONE);
-        d.scalar("json_parse(text, unique_keys boolean) -> json", "Implements `JSON` and `FORMAT JSON`.", a -> {
+        d.scalar("$json_parse(text, unique_keys boolean) -> json", "Implements `JSON` and `FORMAT JSON`.", a -> {
             if (a.bool(1) && !JsonText.hasUniqueKeys(a.text(0))) {
                 throw new TarnException(ErrorCode.DUPLICATE_JSON_KEY, "duplicate JSON object key value");
             }
             return SqlType.JSON.parse(a.text(0), ZoneOffset.UTC);
         });
         d.scalar(
-                "json_encode(json) -> text",
+                "$json_encode(json) -> text",
                 "Implements `JSON_SERIALIZE`, and `RETURNING` a string type.",
                 a -> a.resultType().kind() == TypeKind.BYTEA
                         ? Casts.assign(SqlType.TEXT.encode(a.text(0)), SqlType.BYTEA, a.resultType(), ZoneOffset.UTC)
                         : a.resultType().parse(a.text(0), ZoneOffset.UTC));
         d.scalar(
-                "is_json(text, type text, unique_keys boolean) -> boolean",
+                "$is_json(text, type text, unique_keys boolean) -> boolean",
                 "Implements `IS JSON`.",
                 JsonFunctions::isJson);
     }
 
     private static @Nullable Object collect(Arguments a) {
-        if (a.type(0).element().kind() != TypeKind.ROW
-                || a.type(0).element().fields().size() != 1) {
-            throw JsonValues.invalid("argument must be an array of rows with one field");
-        }
         List<@Nullable Object> values = new ArrayList<>();
         for (Object row : ArrayFunctions.array(a, 0)) {
             values.add(row == null ? null : SqlType.elements(row).get(0));

@@ -38,9 +38,11 @@ record JsonPathKeys(JsonbOperatorClass keys) {
         if (node instanceof Unary unary && unary.operator() == Operator.NOT) {
             return predicate(unary.operand(), !result, current);
         }
-        if (node instanceof Binary binary && (binary.operator() == Operator.AND || binary.operator() == Operator.OR)) {
-            List<KeyQuery> operands =
-                    List.of(predicate(binary.left(), result, current), predicate(binary.right(), result, current));
+        if (node instanceof Binary binary && binary.isLogical()) {
+            List<KeyQuery> operands = new ArrayList<>();
+            for (Node operand : binary.operands()) {
+                operands.add(predicate(operand, result, current));
+            }
             return (binary.operator() == Operator.AND) == result ? KeyQuery.and(operands) : KeyQuery.or(operands);
         }
         if (result && node instanceof Binary comparison) {

@@ -29,19 +29,19 @@ final class PatternFunctions implements FunctionLibrary {
         operators(d);
         searches(d);
         d.scalar(
-                "regexp_replace(text, pattern text, new text, flags text = '') -> text",
+                "regexp_replace(string text, pattern text, replacement text, flags text = '') -> text",
                 "Replaces the first match, or all with the flag `g`. `\\1` to `\\9` and `\\&` insert matched text.",
                 a -> replace(a, 1, a.text(3).contains("g") ? 0 : 1, a.text(3)));
         d.scalar(
-                "regexp_replace(text, pattern text, new text, start integer, n integer = 1, flags text = '') -> text",
-                "Replaces match `n`, or all if `n` is 0.",
+                "regexp_replace(string text, pattern text, replacement text, start integer, N integer = 1, flags text = '') -> text",
+                "Replaces match `N`, or all if `N` is 0.",
                 a -> replace(a, atLeast(1, a, 3, "start"), atLeast(0, a, 4, "n"), a.text(5)));
         d.scalar(
-                "regexp_split_to_array(text, pattern text, flags text = '') -> text[]",
+                "regexp_split_to_array(string text, pattern text, flags text = '') -> text[]",
                 "Splits at each match.",
                 PatternFunctions::split);
         d.setReturning(
-                "regexp_split_to_table(text, pattern text, flags text = '') -> setof text",
+                "regexp_split_to_table(string text, pattern text, flags text = '') -> setof text",
                 "Splits at each match.",
                 a -> SeriesFunctions.rows(split(a).stream()));
     }
@@ -65,22 +65,22 @@ final class PatternFunctions implements FunctionLibrary {
 
     private static void searches(Declarations d) {
         d.scalar(
-                "regexp_like(text, pattern text, flags text = '') -> boolean",
+                "regexp_like(string text, pattern text, flags text = '') -> boolean",
                 "Tests for a match.",
                 a -> occurs(a, a.text(2)));
         d.scalar(
-                "regexp_count(text, pattern text, start integer = 1, flags text = '') -> integer",
+                "regexp_count(string text, pattern text, start integer = 1, flags text = '') -> integer",
                 "Number of matches.",
                 a -> matches(a, atLeast(1, a, 2, "start"), a.text(3)).count());
         d.scalar(
-                "regexp_instr(text, pattern text, start integer = 1, n integer = 1, endoption integer = 0,"
-                        + " flags text = '', group integer = 0) -> integer",
-                "Position of the start or end of match `n`, or 0.",
+                "regexp_instr(string text, pattern text, start integer = 1, N integer = 1, endoption integer = 0,"
+                        + " flags text = '', subexpr integer = 0) -> integer",
+                "Position of the start or end of match `N`, or 0.",
                 PatternFunctions::position);
         d.scalar(
-                        "regexp_substr(text, pattern text, start integer = 1, n integer = 1, flags text = '',"
-                                + " group integer = 0) -> text",
-                        "Text of match `n`.",
+                        "regexp_substr(string text, pattern text, start integer = 1, N integer = 1, flags text = '',"
+                                + " subexpr integer = 0) -> text",
+                        "Text of match `N`.",
                         a -> group(nthMatch(a, a.text(4)), atLeast(0, a, 5, "subexpr")))
                 .mayReturnNull();
         d.scalar(
@@ -94,7 +94,7 @@ final class PatternFunctions implements FunctionLibrary {
                         a -> firstGroup(a, SimilarPattern.toRegex(a.text(1), escapeCharacter(a.text(2)))))
                 .mayReturnNull();
         d.scalar(
-                        "regexp_match(text, pattern text, flags text = '') -> text[]",
+                        "regexp_match(string text, pattern text, flags text = '') -> text[]",
                         "Groups of the first match.",
                         a -> matches(a, 1, a.text(2))
                                 .findFirst()
@@ -102,7 +102,7 @@ final class PatternFunctions implements FunctionLibrary {
                                 .orElse(null))
                 .mayReturnNull();
         d.setReturning(
-                "regexp_matches(text, pattern text, flags text = '') -> setof text[]",
+                "regexp_matches(string text, pattern text, flags text = '') -> setof text[]",
                 "Groups of the first match, or of all with the flag `g`.",
                 a -> SeriesFunctions.rows(matches(a, 1, a.text(2).replace("g", ""))
                         .limit(a.text(2).contains("g") ? Long.MAX_VALUE : 1)

@@ -533,12 +533,17 @@ public final class PathEvaluator {
 
     /** Evaluates a predicate. Returns null for unknown. */
     private @Nullable Boolean test(Node node) {
-        if (node instanceof Binary logical
-                && (logical.operator() == Operator.AND || logical.operator() == Operator.OR)) {
+        if (node instanceof Binary logical && logical.isLogical()) {
             Boolean decisive = logical.operator() == Operator.OR;
-            Boolean left = test(logical.left());
-            Boolean right = decisive.equals(left) ? left : test(logical.right());
-            return right == null || decisive.equals(right) ? right : left;
+            Boolean result = !decisive;
+            for (Node operand : logical.operands()) {
+                Boolean value = test(operand);
+                if (decisive.equals(value)) {
+                    return decisive;
+                }
+                result = value == null ? null : result;
+            }
+            return result;
         }
         if (node instanceof Unary unary && unary.operator() != Operator.EXISTS) {
             Boolean operand = test(unary.operand());

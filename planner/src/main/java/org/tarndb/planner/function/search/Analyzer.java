@@ -3,6 +3,7 @@ package org.tarndb.planner.function.search;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.TextScanner;
 import org.tarndb.storage.type.TsQuery;
 import org.tarndb.storage.type.TsQuery.Kind;
 import org.tarndb.storage.type.TsVector;
@@ -153,7 +154,7 @@ public final class Analyzer {
             return false;
         }
         int rest = at + 2 + Character.charCount(next);
-        while (rest < text.length() && Character.isWhitespace(text.charAt(rest))) {
+        while (rest < text.length() && TextScanner.isSpace(text.charAt(rest))) {
             rest++;
         }
         return rest < text.length();
@@ -168,7 +169,7 @@ public final class Analyzer {
     }
 
     private static boolean isSeparator(char c) {
-        return Character.isWhitespace(c) || QUERY_OPERATORS.indexOf(c) >= 0;
+        return TextScanner.isSpace(c) || QUERY_OPERATORS.indexOf(c) >= 0;
     }
 
     private TsQuery checked(TsQuery query) {

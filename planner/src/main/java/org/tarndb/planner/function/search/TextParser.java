@@ -274,7 +274,7 @@ public final class TextParser {
         return found(TokenType.HOST, host);
     }
 
-    /** Skips the letters and digits at an offset, and all that single dots, hyphens and underscores join to them. */
+    /** Skips runs of letters and digits that are separated by single dots, hyphens or underscores. */
     private int labelsEnd(int from) {
         int at = skip(from, ASCII_ALPHANUMERIC);
         while (isOneOf(at, ".-_") && is(at + 1, ASCII_ALPHANUMERIC)) {
