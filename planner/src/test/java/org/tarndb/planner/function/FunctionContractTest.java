@@ -130,8 +130,8 @@ class FunctionContractTest {
             for (Declaration declaration : Declarations.of(library)) {
                 if (declaration.kind == FunctionDefinition.Kind.SCALAR
                         && declaration.volatility != Volatility.VOLATILE
-&& declaration.input != Function.Input.CLOCK
-&& !Signature.isInternal(declaration.signature)) {
+                        && declaration.input != Function.Input.CLOCK
+                        && !Signature.isInternal(declaration.signature)) {
                     Signature.parseAll(declaration.signature, null).stream()
                             .filter(signature -> declaration.volatility == Volatility.IMMUTABLE
                                     || signature.parameters().size() > 1)

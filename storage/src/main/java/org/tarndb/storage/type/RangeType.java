@@ -134,7 +134,9 @@ public final class RangeType extends SqlType {
         if (!isMultirange()) {
             in.requireEnd(); // As in PostgreSQL, this error precedes those of the bounds.
         }
-        return isEmpty ? empty() : range(bound(lower, zone, style), lowerInclusive, bound(upper, zone, style), upperInclusive);
+        return isEmpty
+                ? empty()
+                : range(bound(lower, zone, style), lowerInclusive, bound(upper, zone, style), upperInclusive);
     }
 
     private @Nullable Object bound(@Nullable String text, ZoneId zone, TextStyle style) {
