@@ -153,7 +153,9 @@ class FunctionContractTest {
             return;
         }
         assertTrue(result != null || call.nullable(), "undeclared NULL result");
-        if (result != null && call.type().kind() != TypeKind.ROW) {
+        // As in PostgreSQL, AT TIME ZONE can produce an offset that the input of timetz rejects.
+        boolean anyOffset = name.equals("timezone") && call.type().kind().isTimeOfDay();
+        if (result != null && call.type().kind() != TypeKind.ROW && !anyOffset) {
             String text = call.type().format(result, ZoneOffset.UTC);
             assertEquals(text, call.type().format(call.type().parse(text, ZoneOffset.UTC), ZoneOffset.UTC));
         }
