@@ -81,10 +81,6 @@ TABLE pg_locks;
 --> ERROR 0A000
 TABLE pg_shdepend;
 --> ERROR 0A000
-TABLE pg_opclass;
---> ERROR 0A000
-TABLE pg_opfamily;
---> ERROR 0A000
 
 CREATE TABLE with_xmax (id int);
 UPDATE with_xmax SET id = 1 RETURNING xmax;

@@ -210,10 +210,10 @@ class ForeignKeyTest {
                 List.of("tarn public fk tarn s pk NONE CASCADE SET NULL"),
                 rows(connection, "SELECT * FROM information_schema.referential_constraints"));
         assertEquals(
-                List.of("tarn public ck x > y"),
-                rows(connection, "SELECT * FROM information_schema.check_constraints"));
+                List.of("tarn public ck (x > y)"),
+                rows(connection, "SELECT * FROM information_schema.check_constraints WHERE constraint_name = 'ck'"));
         assertEquals(
-                List.of("c_pkey PRIMARY KEY NO", "ck CHECK NO", "fk FOREIGN KEY YES"),
+                List.of("c_id_not_null CHECK NO", "c_pkey PRIMARY KEY NO", "ck CHECK NO", "fk FOREIGN KEY YES"),
                 rows(
                         connection,
                         "SELECT constraint_name, constraint_type, initially_deferred"

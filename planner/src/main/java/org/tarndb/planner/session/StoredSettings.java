@@ -85,7 +85,6 @@ final class StoredSettings {
             only:0 gin_fuzzy_search_limit=0 idle_in_transaction_session_timeout=0 idle_session_timeout=0 \
             transaction_timeout=0
             only: createrole_self_grant= local_preload_libraries=
-            only:|foreign-table restrict_nonsystem_relation_kind=
             only:|pg_default default_tablespace= temp_tablespaces=
             only:C|POSIX|C\\.utf-?8 lc_monetary=C lc_numeric=C lc_time=C
             only:C|POSIX|(C|en_\\w+)(\\.utf-?8)? lc_messages=C

@@ -70,7 +70,7 @@ class OnlineConstraintsTest {
 
     private String constraints() {
         return client.text("SELECT constraint_name, constraint_type FROM information_schema.table_constraints"
-                + " WHERE table_name = 't' ORDER BY 1");
+                + " WHERE table_name = 't' AND constraint_name <> 't_id_not_null' ORDER BY 1");
     }
 
     @ParameterizedTest
