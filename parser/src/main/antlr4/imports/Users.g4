@@ -1,8 +1,9 @@
-/* Users, ownership and privileges. */
+/* Users, databases, ownership and privileges. */
 parser grammar Users;
 
 createUser
-    : CREATE (USER | ROLE) identifier WITH? userOption*
+    : CREATE (USER | ROLE) identifier WITH?
+        (userOption | IN (ROLE | GROUP) inRoles+=userNames | ROLE members+=userNames)*
     ;
 
 alterUser
@@ -17,6 +18,28 @@ userOption
 
 dropUser
     : DROP (USER | ROLE) ifExists? identifier (COMMA identifier)*
+    ;
+
+changeMembership
+    : GRANT roles=userNames TO members=userNames (WITH membershipOption (COMMA membershipOption)*)?
+        (GRANTED BY userName)?
+    | REVOKE (identifier OPTION FOR)? roles=userNames FROM members=userNames (GRANTED BY userName)? dropBehavior?
+    ;
+
+membershipOption
+    : identifier (OPTION | TRUE_ | FALSE_)
+    ;
+
+databaseStatement
+    : CREATE DATABASE identifier WITH? databaseOption*                                          # createDatabase
+    | ALTER DATABASE identifier
+        (RENAME TO userName | OWNER TO userName | setVariable | setTimeZone | resetVariable | WITH? databaseOption+)
+                                                                                                # alterDatabase
+    | DROP DATABASE ifExists? identifier (WITH? LPAREN FORCE RPAREN)?                           # dropDatabase
+    ;
+
+databaseOption
+    : identifier LIMIT? EQUAL? (label | STRING | MINUS? EXACT_NUMBER)
     ;
 
 alterOwner

@@ -16,11 +16,10 @@ final class UnsupportedFeatures {
     /** The number of tokens to examine on each side of the error. */
     private static final int CONTEXT_TOKENS = 12;
 
-    private static final String OBJECTS =
-            "(ACCESS METHOD|CAST|COLLATION|CONVERSION|DATABASE|DEFAULT PRIVILEGES|EVENT TRIGGER"
-                    + "|FOREIGN DATA WRAPPER|FOREIGN TABLE|GROUP|LANGUAGE|LARGE OBJECT"
-                    + "|OPERATOR|POLICY|RULE|SERVER|STATISTICS"
-                    + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|USER MAPPING)";
+    private static final String OBJECTS = "(ACCESS METHOD|CAST|COLLATION|CONVERSION|DEFAULT PRIVILEGES|EVENT TRIGGER"
+            + "|FOREIGN DATA WRAPPER|FOREIGN TABLE|GROUP|LANGUAGE|LARGE OBJECT"
+            + "|OPERATOR|POLICY|RULE|SERVER|STATISTICS"
+            + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|USER MAPPING)";
 
     /** Patterns for the start of a statement. */
     private static final List<Feature> STATEMENTS = List.of(
@@ -32,12 +31,12 @@ final class UnsupportedFeatures {
             new Feature("(PREPARE TRANSACTION|SECURITY LABEL)", "$1"),
             new Feature("(IMPORT FOREIGN SCHEMA|COMMIT PREPARED|ROLLBACK PREPARED)", "$1"),
             new Feature("(SET TRANSACTION SNAPSHOT|REINDEX (?:DATABASE|SCHEMA))", "$1"),
-            new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ (TO|FROM)", "role membership"),
+            new Feature("ALTER DATABASE \\S+ (SET TABLESPACE|REFRESH)", "ALTER DATABASE ... $1"),
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ \\(", "a column privilege"),
             new Feature("(GRANT|REVOKE) .* ON (TYPE|DOMAIN|LANGUAGE)", "$1 ON $2"),
             new Feature("ALTER (USER|ROLE) \\S+ (SET|RESET|IN DATABASE)", "ALTER $1 ... $2"),
             new Feature("CREATE (OR REPLACE )?AGGREGATE", "this form of CREATE AGGREGATE"),
-            new Feature("COMMENT ON ROLE", "COMMENT ON ROLE"),
+            new Feature("COMMENT ON (ROLE|DATABASE)", "COMMENT ON $1"),
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS RANGE", "a range type"));
 
     /** Patterns that must include the rejected token. */
@@ -60,7 +59,7 @@ final class UnsupportedFeatures {
             new Feature("(SEARCH) (DEPTH|BREADTH) FIRST", "the SEARCH clause"),
             new Feature("CYCLE (\\S+ )+SET", "the CYCLE clause"),
             new Feature("COPY \\( (INSERT|UPDATE|DELETE|MERGE)", "COPY of $1"),
-            new Feature("(VALID UNTIL|CONNECTION LIMIT|IN ROLE|IN GROUP|GRANTED BY)", "$1"),
+            new Feature("(VALID UNTIL|CONNECTION LIMIT|GRANTED BY)", "$1"),
             new Feature("(RENAME TO|SET SCHEMA) \\S+ ONLINE", "ONLINE for the instant change $1"),
             new Feature("(SUPPORT|TRANSFORM FOR TYPE|DEPENDS ON EXTENSION)", "$1"),
             new Feature("BEGIN ATOMIC (\\S+ )*(CREATE|ALTER|DROP|CALL|SET)", "$2 in BEGIN ATOMIC"),

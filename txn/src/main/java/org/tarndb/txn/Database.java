@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
@@ -50,12 +50,12 @@ import org.tarndb.txn.view.VersionReadView;
 
 /** An open database: the entry point for transactions, backups and monitoring. Thread-safe. */
 public final class Database implements AutoCloseable {
-    private final DatabaseRuntime runtime;
+    final DatabaseRuntime runtime;
     private final AtomicLong lastSessionId = new AtomicLong();
     /** Cached so that readers of the same version share one view. */
     private volatile VersionReadView confirmedView;
 
-    private Database(DatabaseRuntime runtime) {
+    Database(DatabaseRuntime runtime) {
         this.runtime = runtime;
         runtime.metrics.defer(() -> DatabaseMetrics.register(runtime, runtime.metrics));
         this.confirmedView = VersionReadView.of(runtime.pipeline.confirmed());
@@ -74,7 +74,7 @@ public final class Database implements AutoCloseable {
     public static Database withJournal(
             String name, Env env, DatabaseOptions options, JobOptions jobOptions, @Nullable Journal journal) {
         return new Database(
-                DatabaseRuntime.startInMemory(name, env, options, jobOptions, journal, DatabaseVersion.empty()));
+                DatabaseRuntime.startInMemory(name, env, options, jobOptions, journal, DatabaseVersion.empty(), null));
     }
 
     /**
@@ -83,17 +83,34 @@ public final class Database implements AutoCloseable {
      * are omitted, because both databases would write to the same location.
      */
     public Database fork(String name, DatabaseOptions options) {
-        DatabaseVersion version;
-        try (Pin pin = stores().pin()) {
-            version = NamedStore.replaceAll(
-                    sequences().withCurrentPositions(confirmedVersion()),
-                    named -> named.store().detach());
-        }
-        for (PublicationDef publication : version.catalog().publications().values()) {
-            version = version.withCatalog(version.catalog().withoutPublication(publication.name()));
-        }
+
+        DatabaseVersion version = detachedCopy();
+        Catalog catalog = version.catalog();
         return new Database(DatabaseRuntime.startInMemory(
-                name, env(), options, JobOptions.DEFAULT, null, version.withBuildsRestarted()));
+                name,
+                env(),
+                options,
+                JobOptions.DEFAULT,
+                null,
+                version.withCatalog(catalog.withAccess(catalog.access().asMainDatabase())),
+                null));
+    }
+
+    /** Returns the first version of an in-memory copy. */
+    DatabaseVersion detachedCopy() {
+        try (Pin pin = stores().pin()) {
+            return NamedStore.replaceAll(versionToCopy(), named -> named.store().detach());
+        }
+    }
+
+    /** Returns the newest confirmed version without the state that a copy must not share. Requires a pin. */
+    DatabaseVersion versionToCopy() {
+        DatabaseVersion version = sequences().withCurrentPositions(confirmedVersion());
+        Catalog catalog = version.catalog().withoutArchive();
+        for (String publication : catalog.publications().keySet()) {
+            catalog = catalog.withoutPublication(publication);
+        }
+        return version.withCatalog(catalog).withBuildsRestarted();
     }
 
     /**
@@ -128,7 +145,7 @@ public final class Database implements AutoCloseable {
             return new Database(
                     log != null
                             ? DatabaseRuntime.startReplica(recovered, env, options, jobOptions, log)
-                            : DatabaseRuntime.startWriter(recovered, env, options, jobOptions));
+                            : DatabaseRuntime.startWriter(recovered, env, options, jobOptions, null));
         } catch (RuntimeException | Error e) {
             recovered.close();
             throw e;

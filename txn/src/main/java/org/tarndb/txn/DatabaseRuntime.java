@@ -56,6 +56,7 @@ import org.tarndb.txn.status.TransactionId;
 final class DatabaseRuntime {
     final String name;
     final Env env;
+    final DatabaseOptions options;
     final ExternalAccess externalAccess;
     final Metrics metrics = new Metrics();
     final MemoryAccount memory;
@@ -90,7 +91,8 @@ final class DatabaseRuntime {
             @Nullable Journal journal,
             @Nullable RecoveredDatabase stored,
             DatabaseVersion template,
-            long epoch) {
+            long epoch,
+            @Nullable MemoryAccount pool) {
         ConfirmedState initial = stored == null
                 ? ConfirmedState.of(template)
                 : stored.recovered().state();
@@ -98,6 +100,7 @@ final class DatabaseRuntime {
         DatabaseVersion version = initial.version();
         this.name = name;
         this.env = env;
+        this.options = options;
         this.externalAccess = options.externalAccess();
         this.journal = journal;
         this.log = journal instanceof ReplicatedJournal replicated ? replicated.log() : null;
@@ -105,7 +108,7 @@ final class DatabaseRuntime {
         this.quorumTimeoutNanos = options.limboTimeout().toNanos();
         this.files = stored == null ? null : stored.files();
         this.recoveryWarnings = stored == null ? List.of() : stored.warnings();
-        this.memory = new MemoryAccount(options.memoryLimitBytes());
+        this.memory = pool == null ? new MemoryAccount(options.memoryLimitBytes()) : new MemoryAccount(pool);
         this.history = new VersionHistory(version, env.clock(), memory, VersionHistory::retentionMicros);
 
         this.stores = stored == null
@@ -219,8 +222,9 @@ final class DatabaseRuntime {
             DatabaseOptions options,
             JobOptions jobOptions,
             @Nullable Journal journal,
-            DatabaseVersion template) {
-        return new DatabaseRuntime(name, env, options, jobOptions, journal, null, template, 1);
+            DatabaseVersion template,
+            @Nullable MemoryAccount pool) {
+        return new DatabaseRuntime(name, env, options, jobOptions, journal, null, template, 1, pool);
     }
 
     /**
@@ -228,7 +232,11 @@ final class DatabaseRuntime {
      * and resumes background work. On success the runtime owns the directory lock.
      */
     static DatabaseRuntime startWriter(
-            RecoveredDatabase stored, Env env, DatabaseOptions options, JobOptions jobOptions) {
+            RecoveredDatabase stored,
+            Env env,
+            DatabaseOptions options,
+            JobOptions jobOptions,
+            @Nullable MemoryAccount pool) {
         DatabaseFiles files = stored.files();
         Recovery.RecoveredState recovered = stored.recovered();
         LogPosition position = recovered.state().position();
@@ -255,7 +263,8 @@ final class DatabaseRuntime {
                 journal,
                 stored,
                 DatabaseVersion.empty(),
-                epoch);
+                epoch,
+                pool);
     }
 
     /** Starts a recovered database as a follower. On success the runtime owns the log and the directory lock. */
@@ -270,7 +279,8 @@ final class DatabaseRuntime {
                 new ReplicatedJournal(log, stored.checkpoints()),
                 stored,
                 DatabaseVersion.empty(),
-                TransactionId.FOLLOWER_EPOCH);
+                TransactionId.FOLLOWER_EPOCH,
+                null);
         try {
             log.start(Objects.requireNonNull(runtime.replica));
         } catch (RuntimeException | Error e) {
@@ -306,6 +316,7 @@ final class DatabaseRuntime {
             try (files) {
                 closeJournal(journalHealthy);
             } finally {
+                memory.close();
                 Snapshots.release(env);
             }
         }

@@ -517,6 +517,14 @@ public final class Transaction {
             rollback();
             throw e;
         }
+        if (state.changes().affectsSharedCatalog()) {
+            context.group.commit(this::commitAfterCutOver);
+        } else {
+            commitAfterCutOver();
+        }
+    }
+
+    private void commitAfterCutOver() {
         NotificationQueue.Batch notifications = state.notifications();
         // A quorum must confirm that this node is still the leader, to which all listeners are connected.
         journalsOutcome |= notifications != null && context.pipeline.isReplicated() && notifications.needsLeader();
@@ -693,6 +701,7 @@ public final class Transaction {
         }
         if (writing) {
             context.locks.releaseAll(state.owner());
+            context.group.unlock(state);
         }
     }
 

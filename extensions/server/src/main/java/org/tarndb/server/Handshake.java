@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.api.TableInfo;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
 import org.tarndb.storage.error.ErrorCode;
@@ -31,14 +30,7 @@ final class Handshake {
             Pattern.compile("\\G(?:-c\\s*+|--)([^=\\s]++)=((?:[^\\s\\\\]++|\\\\.)*+)\\s*+");
 
     /** The user, database and configuration parameters that a client requested. */
-    record Startup(String user, String database, Map<String, String> settings, int cancelKeyLength) {
-        void requireDatabase() {
-            if (!database.isEmpty() && !database.equals(TableInfo.CATALOG)) {
-                throw new TarnException(ErrorCode.UNDEFINED_DATABASE, "database \"" + database + "\" does not exist")
-                        .withHint("The database is named \"" + TableInfo.CATALOG + "\".");
-            }
-        }
-    }
+    record Startup(String user, String database, Map<String, String> settings, int cancelKeyLength) {}
 
     private final BackendGroup group;
     private final @Nullable Tls offered;

@@ -53,8 +53,9 @@ public final class InProcessSocketFactory extends SocketFactory {
                     throw new TarnException(ErrorCode.INVALID_URL, "property socketFactoryArg is missing")
                             .withHint("Set it to a directory or to mem:name.");
                 }
-                startup.requireDatabase();
-                return SESSIONS.openRemote(ConnectionSettings.parse(database), startup.user(), onTerminate);
+
+                return SESSIONS.openRemote(
+                        ConnectionSettings.parse(database), startup.user(), startup.database(), onTerminate);
             }
         };
     }

@@ -120,8 +120,9 @@ final class Listener implements Server, Gateway {
         ScramVerifier verifier = passwordVerifier(user);
         new Scram(transport.in(), transport.out(), used == null ? null : used.certificateHash())
                 .authenticate(user, verifier);
-        startup.requireDatabase();
-        RemoteSession session = host.openRemoteSession(user, transport.client(), transport.server(), onTerminate);
+
+        RemoteSession session =
+                host.openRemoteSession(user, startup.database(), transport.client(), transport.server(), onTerminate);
         try {
             // A client can prolong the exchange until its password has changed or its name belongs to another user.
             ScramVerifier current = passwordVerifier(user);

@@ -190,6 +190,7 @@ class SecurityTest {
             @Override
             public RemoteSession openRemoteSession(
                     String user,
+                    String database,
                     InetSocketAddress client,
                     InetSocketAddress server,
                     Consumer<TarnException> onTerminate) {

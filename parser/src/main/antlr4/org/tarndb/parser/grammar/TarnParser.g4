@@ -57,6 +57,8 @@ statement
     | reassignOwned
     | dropOwned
     | changePrivileges
+    | changeMembership
+    | databaseStatement
     | setRole
     | createExtension
     | updateExtension

@@ -4,7 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -15,8 +18,10 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.AlterUser;
+import org.tarndb.parser.ast.statement.ChangeMembership;
 import org.tarndb.parser.ast.statement.ChangePrivileges;
 import org.tarndb.parser.ast.statement.CreateUser;
+import org.tarndb.parser.ast.statement.DatabaseStatement;
 import org.tarndb.parser.ast.statement.DropOwned;
 import org.tarndb.parser.ast.statement.DropUser;
 import org.tarndb.parser.ast.statement.ObjectType;
@@ -27,18 +32,20 @@ import org.tarndb.parser.ast.statement.UserOptions;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
-/** Builder for the statements on users and privileges. CURRENT_USER and its synonyms become unquoted identifiers. */
+/** Builder for the statements on users, databases and privileges. CURRENT_USER and its synonyms become identifiers. */
 final class UserBuilder extends TarnParserBaseVisitor<Statement> {
     /** PostgreSQL's attributes that a user can only lack. */
-    private static final Set<String> UNSUPPORTED = Set.of("createdb", "createrole", "replication", "bypassrls");
+    private static final Set<String> UNSUPPORTED = Set.of("replication", "bypassrls");
 
-    private static final Set<String> SUPPORTED = Set.of("superuser", "login", "inherit");
+    private static final Set<String> SUPPORTED = Set.of("superuser", "login", "inherit", "createdb", "createrole");
 
+    private final AstBuilder builders;
     private final NameBuilder names;
     private final RoutineBuilder routines;
     private final SourceText source;
 
     UserBuilder(AstBuilder builders) {
+        this.builders = builders;
         this.names = builders.names;
         this.routines = builders.routines;
         this.source = builders.source;
@@ -48,7 +55,11 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
     public Statement visitCreateUser(TarnParser.CreateUserContext context) {
         Position position = source.position(context);
         return new CreateUser(
-                word(context.identifier()), options(context.userOption(), context.USER() != null, position), position);
+                word(context.identifier()),
+                options(context.userOption(), context.USER() != null, position),
+                users(context.inRoles),
+                users(context.members),
+                position);
     }
 
     @Override
@@ -83,12 +94,92 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
                 attributes.get("superuser"),
                 attributes.containsKey("login") ? attributes.get("login") : defaultLogin,
                 password,
+                attributes.get("createdb"),
+                attributes.get("createrole"),
+                attributes.get("inherit"),
                 position);
     }
 
     @Override
     public Statement visitDropUser(TarnParser.DropUserContext context) {
         return new DropUser(words(context.identifier()), context.ifExists() != null, source.position(context));
+    }
+
+    @Override
+    public Statement visitChangeMembership(TarnParser.ChangeMembershipContext context) {
+        Map<String, Boolean> options = new TreeMap<>();
+        if (context.identifier() != null) {
+            options.put(membershipOption(context.identifier()), false);
+        }
+        context.membershipOption().forEach(option -> options.put(membershipOption(option), option.FALSE_() == null));
+        return new ChangeMembership(
+                context.REVOKE() != null,
+                words(context.roles.userName()),
+                words(context.members.userName()),
+                options,
+                context.userName() == null ? null : word(context.userName()),
+                StatementBuilder.behavior(context.dropBehavior()),
+                source.position(context));
+    }
+
+    private String membershipOption(ParserRuleContext context) {
+        String name = word(context).text();
+        if (!name.matches("admin|inherit|set")) {
+            throw source.error(context, "unrecognized role option \"" + name + "\"", null);
+        }
+        return name;
+    }
+
+    @Override
+    public Statement visitCreateDatabase(TarnParser.CreateDatabaseContext context) {
+        return new DatabaseStatement.CreateDatabase(
+                word(context.identifier()), options(context.databaseOption()), source.position(context));
+    }
+
+    @Override
+    public Statement visitAlterDatabase(TarnParser.AlterDatabaseContext context) {
+        Statement setting = Stream.of(context.setVariable(), context.setTimeZone(), context.resetVariable())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(set -> set.accept(new StatementBuilder(builders)))
+                .orElse(null);
+        return new DatabaseStatement.AlterDatabase(
+                word(context.identifier()),
+                context.RENAME() == null ? null : word(context.userName()),
+                context.OWNER() == null ? null : word(context.userName()),
+                (SetVariable) setting,
+                options(context.databaseOption()),
+                source.position(context));
+    }
+
+    private Map<String, String> options(List<TarnParser.DatabaseOptionContext> contexts) {
+        Map<String, String> options = new TreeMap<>();
+        for (TarnParser.DatabaseOptionContext option : contexts) {
+            String value = option.label() != null
+                    ? word(option.label()).text()
+                    : option.STRING() != null
+                            ? LiteralBuilder.unquote(option.STRING())
+                            : (option.MINUS() == null ? "" : "-")
+                                    + option.EXACT_NUMBER().getText();
+            if (!option.getStop().getText().equalsIgnoreCase("default")
+                    && options.put(word(option).text() + (option.LIMIT() == null ? "" : "_limit"), value) != null) {
+                throw source.error(option, "conflicting or redundant options", null);
+            }
+        }
+        return options;
+    }
+
+    @Override
+    public Statement visitDropDatabase(TarnParser.DropDatabaseContext context) {
+        return new DatabaseStatement.DropDatabase(
+                word(context.identifier()),
+                context.ifExists() != null,
+                context.FORCE() != null,
+                source.position(context));
+    }
+
+    private List<Identifier> users(List<TarnParser.UserNamesContext> lists) {
+        return lists.stream().flatMap(list -> words(list.userName()).stream()).toList();
     }
 
     @Override

@@ -97,7 +97,8 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         if (parts.size() > 3) {
             throw errorAt(name, ErrorCode.SYNTAX_ERROR, "improper qualified name (too many dotted names): " + name);
         }
-        if (parts.size() == 3 && !parts.get(0).equals(Catalog.SQL_NAME)) {
+        if (parts.size() == 3
+                && !parts.get(0).equals(catalog.access().database().name())) {
             throw errorAt(
                     name, ErrorCode.FEATURE_NOT_SUPPORTED, "cross-database references are not implemented: " + name);
         }

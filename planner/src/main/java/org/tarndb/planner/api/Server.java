@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.tarndb.storage.error.TarnException;
 
-/** A network server for one database. It starts when the database opens with the {@code listen} property. Thread-safe. */
+/** A network server that starts when its main database opens with the {@code listen} property. Thread-safe. */
 public interface Server extends AutoCloseable {
     /** Returns the bound address, with the actual port. */
     InetSocketAddress address();
@@ -30,9 +30,14 @@ public interface Server extends AutoCloseable {
         /**
          * Opens a session for an authenticated user.
          *
+         * @param database the name of a database, or an empty string for the main one
          * @param onTerminate a non-blocking callback that receives the reason when any thread ends the session
          */
         RemoteSession openRemoteSession(
-                String user, InetSocketAddress client, InetSocketAddress server, Consumer<TarnException> onTerminate);
+                String user,
+                String database,
+                InetSocketAddress client,
+                InetSocketAddress server,
+                Consumer<TarnException> onTerminate);
     }
 }

@@ -32,9 +32,11 @@ public interface SessionFactory {
      * Opens a session as {@link #open} does, for a trusted client of the PostgreSQL protocol within this JVM.
      *
      * @param user the role to log in as; the session belongs to the administrator if no such role exists
+     * @param database the name of one of the server's databases, or an empty string for the main one
      * @param onTerminate a non-blocking callback that receives the reason when any thread ends the session
      */
-    RemoteSession openRemote(ConnectionSettings settings, String user, Consumer<TarnException> onTerminate);
+    RemoteSession openRemote(
+            ConnectionSettings settings, String user, String database, Consumer<TarnException> onTerminate);
 
     /**
      * Returns the metrics of a shared database, or null if it is not open. Never blocks.

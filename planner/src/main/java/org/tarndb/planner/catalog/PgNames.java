@@ -44,11 +44,18 @@ public record PgNames(PgObjects objects, SearchPath path) {
     /** Splits a name that has at most {@code maxParts} parts, or throws INVALID_NAME. */
     public static List<String> split(String text, int maxParts) {
         List<String> parts = Identifiers.split(text, '.');
-        if (parts == null
-                || parts.isEmpty()
-                || parts.size() > maxParts
-                || (parts.size() == 3 && !parts.get(0).equals(Catalog.SQL_NAME))) {
+        if (parts == null || parts.isEmpty() || parts.size() > maxParts) {
             throw new TarnException(ErrorCode.INVALID_NAME, "invalid name syntax: \"" + text + "\"");
+        }
+        return parts;
+    }
+
+    private List<String> localName(String text) {
+        List<String> parts = split(text, 3);
+        if (parts.size() == 3
+                && !parts.get(0).equals(objects.catalog().access().database().name())) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "cross-database references are not implemented: " + text);
         }
         return parts;
     }
@@ -66,7 +73,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
     }
 
     public @Nullable PgRelation findRelation(String text) {
-        return find(split(text, 3), objects::relation);
+        return find(localName(text), objects::relation);
     }
 
     public @Nullable PgType findType(String text) {
@@ -135,7 +142,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
 
     /** Returns the visible routines with a name, except for temporary ones unless it is qualified. */
     public List<RoutineDef> findRoutines(String text) {
-        return PgRoutines.visible(split(text, 3), path, objects.catalog());
+        return PgRoutines.visible(localName(text), path, objects.catalog());
     }
 
     public boolean isVisible(RoutineDef routine) {

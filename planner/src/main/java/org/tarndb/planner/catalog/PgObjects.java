@@ -57,7 +57,7 @@ import org.tarndb.storage.type.TypeOids;
  * hashes of their names, so they change with a rename.
  */
 public final class PgObjects {
-    public static final long DATABASE_OID = 5;
+
     public static final long PG_CATALOG_OID = 11;
     public static final long PG_CLASS_OID = 1259;
     public static final long PG_CONSTRAINT_OID = 2606;

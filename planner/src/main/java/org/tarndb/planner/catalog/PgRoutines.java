@@ -156,7 +156,8 @@ public final class PgRoutines {
         return name.texts().stream().map(Identifiers::quote).collect(Collectors.joining("."));
     }
 
-    private static String setting(String name, String value) {
+    /** Returns a SET clause without its first word. */
+    public static String setting(String name, String value) {
         List<String> values = name.equals("search_path") ? Identifiers.split(value, ',') : null;
         return Stream.of(name.split("\\.")).map(Identifiers::quote).collect(Collectors.joining(".")) + " TO "
                 + (values == null || values.isEmpty()

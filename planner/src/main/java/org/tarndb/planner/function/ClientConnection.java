@@ -4,6 +4,8 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.lock.LockOwner;
 
@@ -23,6 +25,13 @@ public interface ClientConnection {
 
     int processId();
 
+    /** Returns the entry that the database had when the client connected. */
+    DatabaseDef database();
+
+    /** Returns the kind of lock that the connection is waiting for, or null. */
+    @Nullable
+    String awaitedLock();
+
     /** Returns the user that logged in. */
     String user();
 
@@ -37,6 +46,13 @@ public interface ClientConnection {
 
     /** Returns the owners of the locks and lock requests that the connection is waiting for. */
     List<LockOwner> blockers();
+
+    /** Throws INSUFFICIENT_PRIVILEGE unless a user may cancel or terminate this connection. */
+    default void requireSignalableBy(Authorizer user) {
+        if (!user.inherits(userId()) || new Authorizer(user.catalog(), userId()).isAdministrator()) {
+            user.requireAdministrator("signal the connections of other users");
+        }
+    }
 
     /** Cancels the running statement, if there is one. */
     void cancel();

@@ -1,10 +1,12 @@
 package org.tarndb.planner.function;
 
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.view.ReadView;
@@ -22,6 +24,9 @@ public interface SessionCatalog {
 
     /** Returns the newest confirmed data. Reading it does not affect the session's transaction. */
     ReadView confirmed();
+
+    /** Applies a function to the newest confirmed data of any database. Returns 0 if that database is not open. */
+    long measure(DatabaseDef database, ToLongFunction<ReadView> function);
 
     long nextValue(String sequence, Cancellation cancellation);
 

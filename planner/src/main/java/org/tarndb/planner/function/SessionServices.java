@@ -94,7 +94,7 @@ public interface SessionServices {
         throw noSession();
     }
 
-    /** Returns the network connections of the database. */
+    /** Returns the network connections to all databases of the server. */
     default Collection<ClientConnection> connections() {
         return List.of();
     }

@@ -22,6 +22,7 @@ import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.StatementScope;
@@ -121,6 +122,20 @@ final class CommandSession implements SessionControl {
                 session.executor().limitRows();
             }
             return transaction.execute(description(), cancellation(), attempt);
+        });
+    }
+
+    /** Runs a statement that PostgreSQL excludes from transaction blocks, and commits it durably. */
+    void writeAlone(String statement, Consumer<StatementScope> body) {
+        requireWritable(statement);
+        if (session.inTransaction()
+                || session.executor().isNested()
+                || !session.transaction().isAlone()) {
+            throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, statement + " cannot run inside a transaction block");
+        }
+        session.executor().write(true, cancellation(), transaction -> {
+            transaction.setDurability(Durability.SYNC);
+            return transaction.execute(description(), cancellation(), authorized(body));
         });
     }
 

@@ -44,11 +44,19 @@ public final class DatabaseRegistry implements SessionFactory {
 
     @Override
     public DefaultSession open(ConnectionSettings settings) {
+        return open(settings, null);
+    }
+
+    /** Opens a session in the database that a protocol client has requested or, for null, an embedded session. */
+    private static DefaultSession open(ConnectionSettings settings, @Nullable String name) {
         ParsedSettings parsed = ParsedSettings.of(settings);
-        DefaultSession session = connect(settings, parsed);
+        DefaultSession session = connect(settings, parsed, name);
         try {
             session.setIsolation(parsed.isolation());
             session.setReadOnly(parsed.readOnly());
+            if (name == null) {
+                session.applyDatabaseSettings();
+            }
             parsed.sessionDefaults().forEach(session.settings()::setDefault);
             String schema = parsed.schema();
             if (schema != null) {
@@ -62,8 +70,9 @@ public final class DatabaseRegistry implements SessionFactory {
     }
 
     @Override
-    public RemoteSession openRemote(ConnectionSettings settings, String user, Consumer<TarnException> onTerminate) {
-        DefaultSession session = open(settings);
+    public RemoteSession openRemote(
+            ConnectionSettings settings, String user, String database, Consumer<TarnException> onTerminate) {
+        DefaultSession session = open(settings, database);
         try {
             if (session.identity().exists(Identifier.truncate(user))) {
                 session.logIn(user);
@@ -90,7 +99,7 @@ public final class DatabaseRegistry implements SessionFactory {
         }
     }
 
-    private static DefaultSession connect(ConnectionSettings settings, ParsedSettings parsed) {
+    private static DefaultSession connect(ConnectionSettings settings, ParsedSettings parsed, @Nullable String name) {
         Path path = parsed.directory();
         if (path != null && !parsed.create()) {
             DatabaseFiles.requireExists(
@@ -107,7 +116,7 @@ public final class DatabaseRegistry implements SessionFactory {
             SharedDatabase database = isPrivate(settings)
                     ? new SharedDatabase(key, opener)
                     : DATABASES.computeIfAbsent(key, k -> new SharedDatabase(k, opener));
-            DefaultSession session = database.connect(settings, parsed, access);
+            DefaultSession session = database.connect(settings, parsed, access, name);
             if (session != null) {
                 return session;
             }
@@ -217,7 +226,8 @@ public final class DatabaseRegistry implements SessionFactory {
 
         /** Opens a session, and on the first call the database. Returns null if the database has been closed. */
         @Nullable
-        DefaultSession connect(ConnectionSettings settings, ParsedSettings parsed, ExternalAccess access) {
+        DefaultSession connect(
+                ConnectionSettings settings, ParsedSettings parsed, ExternalAccess access, @Nullable String name) {
             lock.lock();
             try {
                 if (closed) {
@@ -236,6 +246,7 @@ public final class DatabaseRegistry implements SessionFactory {
                     DatabaseOptions options = parsed.options().withExternalAccess(access);
                     engine = new SqlEngine(opener.open(settings.address(), options), this::close);
                     warnings = new ArrayList<>(engine.database().recoveryWarnings());
+                    warnings.addAll(engine.server().databases.recover());
                     if (server != null) {
                         warnings.addAll(engine.listen(server, access, parsed.sessionDefaults()));
                     }
@@ -248,7 +259,10 @@ public final class DatabaseRegistry implements SessionFactory {
                 } else {
                     requireCompatible(Objects.requireNonNull(openedWith), settings);
                 }
-                DefaultSession session = engine.openSession(access, warnings, this::release);
+                DefaultSession session = (name == null
+                                ? engine
+                                : engine.server().engine(name))
+                        .openSession(access, warnings, this::release);
                 references++;
                 return session;
             } catch (RuntimeException | Error e) {

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -22,6 +23,7 @@ import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
@@ -40,6 +42,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     private final SessionTransaction transaction;
     private final SessionObjects objects;
     private final UserDef user;
+    private final DatabaseDef database;
     private final InetSocketAddress client;
     private final InetSocketAddress server;
     private final Clock clock;
@@ -64,6 +67,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         this.transaction = session.transaction();
         this.objects = session.objects();
         this.user = session.identity().sessionUser();
+        this.database = session.definition();
         this.client = client;
         this.server = server;
         this.clock = session.engine().database().env().clock();
@@ -82,7 +86,18 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         Cancellation end = session.newCancellation();
         end.onCancel(() -> onTerminate.accept(Objects.requireNonNull(end.reason())));
         DefaultRemoteSession remote = new DefaultRemoteSession(session, client, server);
+        session.applyDatabaseSettings();
         session.engine().addConnection(remote);
+        int limit = remote.database.connectionLimit();
+        if (limit >= 0
+                && !session.identity().isAdministrator()
+                && session.engine().server().connectionsTo(remote.database).size() > limit) {
+            TarnException error = new TarnException(
+                    ErrorCode.TOO_MANY_CONNECTIONS,
+                    "too many connections for database \"" + remote.database.name() + "\"");
+            session.stop(error);
+            throw error;
+        }
         return remote;
     }
 
@@ -347,6 +362,22 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
                 .filter(lock -> includes(lock.owner()))
                 .flatMap(lock -> lock.waitsFor().stream())
                 .toList();
+    }
+
+    @Override
+    public @Nullable String awaitedLock() {
+        return running == null
+                ? null
+                : session.engine().database().lockStatuses().stream()
+                        .filter(lock -> !lock.granted() && includes(lock.owner()))
+                        .map(lock -> lock.kind().name().toLowerCase(Locale.ROOT))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    @Override
+    public DatabaseDef database() {
+        return database;
     }
 
     @Override

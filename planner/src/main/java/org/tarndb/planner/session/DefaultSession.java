@@ -37,6 +37,7 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
@@ -104,7 +105,7 @@ public final class DefaultSession implements Session {
         this.settings = new SessionSettings(
                 this,
                 retained,
-                new SessionInfo("tarn", SearchPath.DEFAULT, Catalog.SQL_NAME, ZoneId.systemDefault(), services));
+                new SessionInfo("tarn", SearchPath.DEFAULT, definition().name(), ZoneId.systemDefault(), services));
         this.preparer = new StatementPreparer(this);
         this.executor = new StatementExecutor(this, access);
     }
@@ -409,6 +410,22 @@ public final class DefaultSession implements Session {
     @Override
     public ZoneId zone() {
         return settings.info().zone();
+    }
+
+    /** Returns the newest committed entry of the session's database. */
+    DatabaseDef definition() {
+        return engine.database().confirmedVersion().catalog().access().database();
+    }
+
+    /** Applies the settings of ALTER DATABASE ... SET to a new session. */
+    void applyDatabaseSettings() {
+        definition().settings().forEach((name, value) -> {
+            try {
+                settings.setDefault(name, value);
+            } catch (TarnException e) {
+                warn(e.primaryMessage()); // An error would keep everyone from connecting to correct the setting.
+            }
+        });
     }
 
     @Override

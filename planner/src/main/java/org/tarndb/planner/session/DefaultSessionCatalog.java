@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.query.PlanContext;
@@ -13,6 +14,7 @@ import org.tarndb.planner.deparse.Deparser;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -20,7 +22,9 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.txn.Database;
 import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.view.ReadView;
 
@@ -86,6 +90,17 @@ final class DefaultSessionCatalog implements SessionCatalog {
     @Override
     public PgObjects describe(Catalog catalog) {
         return session.engine().systemViews().describe(catalog);
+    }
+
+    @Override
+    public long measure(DatabaseDef definition, ToLongFunction<ReadView> function) {
+        Database database = session.engine().server().databases.find(definition.oid());
+        if (database == null) {
+            return 0;
+        }
+        try (Pin pin = database.stores().pin()) {
+            return function.applyAsLong(database.confirmed());
+        }
     }
 
     @Override

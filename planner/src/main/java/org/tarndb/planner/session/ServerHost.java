@@ -32,8 +32,12 @@ record ServerHost(SqlEngine engine, ExternalAccess access, Map<String, String> s
 
     @Override
     public RemoteSession openRemoteSession(
-            String user, InetSocketAddress client, InetSocketAddress server, Consumer<TarnException> onTerminate) {
-        DefaultSession session = openSession();
+            String user,
+            String database,
+            InetSocketAddress client,
+            InetSocketAddress server,
+            Consumer<TarnException> onTerminate) {
+        DefaultSession session = engine.server().engine(database).openSession(access, List.of(), () -> {});
         try {
             sessionDefaults.forEach(session.settings()::setDefault);
             session.logIn(user);

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Statement;
@@ -59,7 +60,8 @@ final class SessionIdentity {
     }
 
     void setSessionUser(String name) {
-        sessionUser = name.equals(NONE) ? authenticated : assume(authenticated, name);
+        sessionUser =
+                name.equals(NONE) ? authenticated : assume(authenticated, name, (user, id) -> user.isAdministrator());
         setRole(NONE);
     }
 
@@ -68,11 +70,11 @@ final class SessionIdentity {
     }
 
     void setRole(String name) {
-        role = name.equals(NONE) ? null : assume(sessionUser, name);
+        role = name.equals(NONE) ? null : assume(sessionUser, name, Authorizer::canSet);
         session.settings().setCurrentUser(current().name());
     }
 
-    private UserDef assume(UserDef from, String name) {
+    private UserDef assume(UserDef from, String name, BiPredicate<Authorizer, Long> allowed) {
         if (name.equals(from.name())) {
             return from;
         }
@@ -80,7 +82,9 @@ final class SessionIdentity {
         if (user == null) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "role \"" + name + "\" does not exist");
         }
-        new Authorizer(catalog(), from.id()).requireAdministrator("set role \"" + name + "\"");
+        if (!allowed.test(new Authorizer(catalog(), from.id()), user.id())) {
+            throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied to set role \"" + name + "\"");
+        }
         return user;
     }
 
@@ -131,10 +135,10 @@ final class SessionIdentity {
             return definer;
         }
         UserDef assumed = role == null ? sessionUser : role;
-        // An administrator who is demoted or dropped must not keep the privileges of an assumed role.
+        // A user who is demoted, dropped or no longer a member must not keep the privileges of an assumed role.
         return assumed.id() == authenticated.id()
                         || authenticated.isBuiltIn()
-                        || new Authorizer(catalog(), authenticated.id()).isAdministrator()
+                        || new Authorizer(catalog(), authenticated.id()).canSet(assumed.id())
                 ? assumed
                 : authenticated;
     }

@@ -467,6 +467,20 @@ final class SessionSettings {
         }
     }
 
+    /** Throws unless the current user could make a value the default of a parameter. */
+    void checkDefault(String name, String value) {
+        if (name.matches("role|session_authorization|autocommit|transaction_.*")) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "parameter \"" + name + "\" cannot be set for a database");
+        }
+        Snapshot before = snapshot();
+        try {
+            setInTransaction(name, value, false);
+        } finally {
+            rollbackTo(before);
+        }
+    }
+
     private Runnable override(String name, String value) {
         if (isTransactionMode(name) || name.equals("session_authorization")) {
             throw new TarnException(

@@ -183,6 +183,11 @@ final class SessionTransaction {
         return autoCommit && startTime == null && !inStatementList;
     }
 
+    /** Returns whether the running statement is in auto-commit mode and the only one of its query message. */
+    boolean isAlone() {
+        return autoCommit && !inStatementList;
+    }
+
     void endScript() {
         inStatementList = false;
         inScript = false;

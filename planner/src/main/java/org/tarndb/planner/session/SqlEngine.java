@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -46,22 +45,19 @@ public final class SqlEngine implements AutoCloseable {
     private static final int PLAN_CACHE_CAPACITY = 512;
 
     private final Database database;
-    private final Runnable shutdown;
+    private final DatabaseServer shared;
+    private final boolean isMain;
     private final SqlParser parser = new SqlParser();
     private final QueryPlanners planners;
     private final TableChecks.Cache checks = new TableChecks.Cache();
     private final PlanCache cache = new PlanCache(PLAN_CACHE_CAPACITY);
     private final GenericPlans genericPlans = new GenericPlans();
-    private final RetainedMemory retainedMemory =
-            new RetainedMemory(Runtime.getRuntime().maxMemory() / 4);
     private final StatementTimer timer;
     private final LongAdder planHits = new LongAdder();
     private final LongAdder planMisses = new LongAdder();
     private final Set<DefaultSession> sessions = ConcurrentHashMap.newKeySet();
-    private final Map<Integer, ClientConnection> connections = new ConcurrentHashMap<>();
-    private final AtomicInteger lastProcessId = new AtomicInteger();
     private volatile @Nullable Server server;
-    private volatile Map<String, String> serverParameters = Map.of();
+
     private volatile boolean closed;
 
     /**
@@ -74,8 +70,18 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     SqlEngine(Database database, Runnable shutdown, PlanningPath path) {
+        this(database, null, shutdown, path);
+    }
+
+    /** Creates the SQL layer of a server's database other than the main one. */
+    SqlEngine(Database database, DatabaseServer shared) {
+        this(database, shared, shared.shutdown, PlanningPath.SIMPLE_FIRST);
+    }
+
+    private SqlEngine(Database database, @Nullable DatabaseServer shared, Runnable shutdown, PlanningPath path) {
         this.database = database;
-        this.shutdown = shutdown;
+        this.isMain = shared == null;
+        this.shared = shared == null ? new DatabaseServer(this, database, shutdown) : shared;
         this.planners = new QueryPlanners(database, path == PlanningPath.SIMPLE_FIRST);
         this.timer = new StatementTimer(database.env(), database.name());
         database.metrics().defer(this::registerMetrics);
@@ -85,7 +91,11 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     RetainedMemory retainedMemory() {
-        return retainedMemory;
+        return shared.retainedMemory;
+    }
+
+    DatabaseServer server() {
+        return shared;
     }
 
     private void registerMetrics() {
@@ -120,7 +130,7 @@ public final class SqlEngine implements AutoCloseable {
     List<String> listen(ServerSettings settings, ExternalAccess access, Map<String, String> sessionDefaults) {
         Server started = new ServerHost(this, access, sessionDefaults).start(settings);
         server = started;
-        serverParameters = Map.of(
+        shared.parameters = Map.of(
                 "listen_addresses",
                 started.address().getHostString(),
                 "port",
@@ -134,19 +144,19 @@ public final class SqlEngine implements AutoCloseable {
 
     /** Returns the read-only configuration parameters that describe the server, if there is one. */
     Map<String, String> serverParameters() {
-        return serverParameters;
+        return shared.parameters;
     }
 
     int nextProcessId() {
-        return lastProcessId.incrementAndGet() & Integer.MAX_VALUE;
+        return shared.lastProcessId.incrementAndGet() & Integer.MAX_VALUE;
     }
 
     void addConnection(ClientConnection connection) {
-        connections.put(connection.processId(), connection);
+        shared.connections.put(connection.processId(), connection);
     }
 
     Collection<ClientConnection> connections() {
-        return connections.values();
+        return shared.connections.values();
     }
 
     /** Closes the network connections, so that their pools look for the new leader, and the listening
@@ -155,7 +165,7 @@ public final class SqlEngine implements AutoCloseable {
         TarnException reason = new TarnException(
                 ErrorCode.ADMIN_SHUTDOWN, "terminating connection because this node is no longer the leader");
         for (DefaultSession session : sessions) {
-            ClientConnection connection = connections.get(session.processId());
+            ClientConnection connection = shared.connections.get(session.processId());
             if (session.notifications().isListening() || (connection != null && !session.isClusterConsole())) {
                 session.stop(reason);
             }
@@ -166,7 +176,7 @@ public final class SqlEngine implements AutoCloseable {
         return database;
     }
 
-    /** Stops all sessions. The database stays open; closing it rolls back their transactions. */
+    /** Stops all sessions and closes the server's other databases. This database stays open until the caller closes it. */
     @Override
     public void close() {
         closed = true;
@@ -179,6 +189,9 @@ public final class SqlEngine implements AutoCloseable {
         }
         sessions.clear();
         timer.close();
+        if (isMain) {
+            shared.close();
+        }
     }
 
     private TarnException databaseClosed() {
@@ -295,12 +308,12 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     void removeSession(DefaultSession session) {
-        connections.remove(session.processId());
+        shared.connections.remove(session.processId());
         sessions.remove(session);
     }
 
     void shutdown() {
-        shutdown.run();
+        shared.shutdown.run();
     }
 
     /** The choice of planner. Differential tests compare the two paths. */

@@ -292,9 +292,8 @@ final class StatementExecutor {
         } finally {
             running = outer;
             if (!mode.isCursor() || calls == 0) {
-                context
-                        .freezeSession(); // A routine's cursor computes each row with the user and settings of its
-                                          // FETCH.
+                context.freezeSession(); // A routine's cursor computes each row with the user and settings of its
+                // FETCH.
             }
             if (caller == null) {
                 endOutermost(result != null);
@@ -693,6 +692,10 @@ final class StatementExecutor {
             return ExternalAccess.NONE;
         }
         return transaction.readOnly() ? readOnlyAccess : access;
+    }
+
+    boolean isNested() {
+        return calls > 0;
     }
 
     /** Throws FEATURE_NOT_SUPPORTED for transaction control in a function or a DO block. */

@@ -20,6 +20,7 @@ import org.tarndb.parser.ast.statement.AlterUser;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.CallProcedure;
+import org.tarndb.parser.ast.statement.ChangeMembership;
 import org.tarndb.parser.ast.statement.ChangePrivileges;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
@@ -42,6 +43,7 @@ import org.tarndb.parser.ast.statement.CreateTag;
 import org.tarndb.parser.ast.statement.CreateTrigger;
 import org.tarndb.parser.ast.statement.CreateUser;
 import org.tarndb.parser.ast.statement.CreateView;
+import org.tarndb.parser.ast.statement.DatabaseStatement;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.Drop;
@@ -102,6 +104,7 @@ import org.tarndb.planner.command.ddl.DdlPlanner;
 import org.tarndb.planner.command.ddl.DomainHandler;
 import org.tarndb.planner.command.ddl.ExtensionHandler;
 import org.tarndb.planner.command.ddl.GrantExecutor;
+import org.tarndb.planner.command.ddl.MembershipExecutor;
 import org.tarndb.planner.command.ddl.ObjectCommands;
 import org.tarndb.planner.command.ddl.OwnerCommands;
 import org.tarndb.planner.command.ddl.ReindexPlan;
@@ -169,6 +172,7 @@ final class StatementTable {
         indexes();
         triggers();
         users();
+        databases();
         administration();
         tableSnapshots();
     }
@@ -323,17 +327,40 @@ final class StatementTable {
     }
 
     private static void users() {
-        Rule<Statement> manage = administrator("manage users");
+        Rule<Statement> manage = (rules, node) -> UserCommands.requireCreateRole(rules.user());
         define(CreateUser.class, "CREATE ROLE", manage, ddl(UserCommands::create));
         define(AlterUser.class, "ALTER ROLE", CHECKED_WHEN_RUN, ddl(UserCommands::alter));
         define(DropUser.class, "DROP ROLE", manage, ddl(UserCommands::drop));
-        define(ReassignOwned.class, "REASSIGN OWNED", manage, ddl(OwnerCommands::reassign));
+        define(ReassignOwned.class, "REASSIGN OWNED", CHECKED_WHEN_RUN, ddl(OwnerCommands::reassign));
         define(DropOwned.class, "DROP OWNED", CHECKED_WHEN_RUN, ddl(OwnerCommands::drop));
         define(
                 ChangePrivileges.class,
                 node -> node.revoke() ? "REVOKE" : "GRANT",
                 CHECKED_WHEN_RUN,
                 ddl((ddl, node) -> new GrantExecutor(ddl, node).run()));
+        define(
+                ChangeMembership.class,
+                node -> node.revoke() ? "REVOKE ROLE" : "GRANT ROLE",
+                CHECKED_WHEN_RUN,
+                ddl((ddl, node) -> new MembershipExecutor(ddl, node).run()));
+    }
+
+    private static void databases() {
+        define(
+                DatabaseStatement.CreateDatabase.class,
+                "CREATE DATABASE",
+                CHECKED_WHEN_RUN,
+                database(DatabaseCommands::create));
+        define(
+                DatabaseStatement.AlterDatabase.class,
+                "ALTER DATABASE",
+                CHECKED_WHEN_RUN,
+                database(DatabaseCommands::alter));
+        define(
+                DatabaseStatement.DropDatabase.class,
+                "DROP DATABASE",
+                CHECKED_WHEN_RUN,
+                database(DatabaseCommands::drop));
     }
 
     private static void administration() {
@@ -391,6 +418,10 @@ final class StatementTable {
     /** Plans a statement that only acts on its session. */
     private static <T> Planner<T> run(BiConsumer<SessionCommands, T> action) {
         return plan(node -> Command.of(control -> action.accept(new SessionCommands(control), node)));
+    }
+
+    private static <T> Planner<T> database(BiConsumer<DatabaseCommands, T> action) {
+        return plan(node -> Command.of(control -> action.accept(new DatabaseCommands(control), node)));
     }
 
     /** Plans a statement that changes the catalog in the session's transaction. */

@@ -2,8 +2,6 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
-import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
@@ -11,10 +9,7 @@ import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.type.Inet;
-import org.tarndb.txn.Database;
-import org.tarndb.txn.LockStatus;
 
 /** The view {@code pg_stat_activity}, which lists the network connections. */
 final class ActivityView {
@@ -37,9 +32,10 @@ final class ActivityView {
 
     private ActivityView() {}
 
-    static ViewBuilder<?> create(@Nullable Database database) {
-        return view("pg_stat_activity", scan -> list(database, scan.services()))
-                .text("datname", b -> Catalog.SQL_NAME)
+    static ViewBuilder<?> create() {
+        return view("pg_stat_activity", scan -> list(scan.services()))
+                .column("datid", b -> b.connection.database().oid())
+                .text("datname", b -> b.connection.database().name())
                 .column("pid", b -> b.connection.processId())
                 .column("usesysid", b -> PgObjects.userOid(b.connection.userId()))
                 .text("usename", b -> b.connection.user())
@@ -63,22 +59,13 @@ final class ActivityView {
         return backend -> backend.visible ? property.of(backend) : null;
     }
 
-    private static Stream<Backend> list(@Nullable Database database, SessionServices reader) {
-        List<LockStatus> waits = database == null
-                ? List.of()
-                : database.lockStatuses().stream()
-                        .filter(lock -> !lock.granted())
-                        .toList();
+    private static Stream<Backend> list(SessionServices reader) {
         Authorizer user = reader.authorizer();
         return reader.connections().stream()
                 .map(connection -> new Backend(
                         connection,
                         connection.activity(),
-                        waits.stream()
-                                .filter(wait -> connection.includes(wait.owner()))
-                                .map(wait -> wait.kind().name().toLowerCase(Locale.ROOT))
-                                .findFirst()
-                                .orElse(null),
-                        connection.userId() == user.userId() || user.isAdministrator()));
+                        connection.awaitedLock(),
+                        user.inherits(connection.userId())));
     }
 }

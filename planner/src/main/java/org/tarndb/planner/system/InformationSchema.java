@@ -158,7 +158,7 @@ public final class InformationSchema {
                                 Stream.of(Catalog.INFORMATION_SCHEMA, Catalog.PG_CATALOG),
                                 scan.catalog().schemas().stream()
                                         .filter(scan.context().session().searchPath()::canAccess)))
-                .text("catalog_name", schema -> Catalog.SQL_NAME)
+                .catalogName("catalog_name", schema -> true)
                 .text("schema_name", schema -> schema)
                 .column(
                         "schema_owner",

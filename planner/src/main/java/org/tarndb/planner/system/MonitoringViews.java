@@ -99,7 +99,7 @@ final class MonitoringViews {
                 limbo(),
                 cluster(),
                 database(),
-                ActivityView.create(database));
+                ActivityView.create());
     }
 
     private <T> ViewBuilder<T> monitor(String name, Function<Database, Stream<T>> source) {

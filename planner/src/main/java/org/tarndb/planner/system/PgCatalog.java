@@ -21,6 +21,8 @@ import org.tarndb.planner.function.search.Dictionary;
 import org.tarndb.planner.function.search.TextParser;
 import org.tarndb.planner.function.search.TokenType;
 import org.tarndb.planner.system.ViewBuilder.Key;
+import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.index.IndexMethod;
@@ -37,6 +39,8 @@ final class PgCatalog {
                         List.of(
                                 namespaces(),
                                 database(),
+                                databaseSettings(),
+                                memberships(),
                                 roles("pg_roles"),
                                 roles("pg_authid"),
                                 timeZones(),
@@ -77,16 +81,56 @@ final class PgCatalog {
     }
 
     private static ViewBuilder<?> database() {
-        return view("pg_database", scan -> Stream.of(ObjectAddress.DATABASE))
-                .column("oid", database -> PgObjects.DATABASE_OID)
-                .column("datname", ObjectAddress::name)
-                .column("datacl", (database, scan) -> scan.objects().aclItems(database));
+        return view("pg_database", PgCatalog::databases)
+                .column("oid", DatabaseDef::oid)
+                .column("datname", DatabaseDef::name)
+                .column("datdba", database -> PgObjects.userOid(database.acl().owner()))
+                .column("datistemplate", DatabaseDef::isTemplate)
+                .column("datallowconn", DatabaseDef::allowsConnections)
+                .column("datconnlimit", DatabaseDef::connectionLimit)
+                .column("datacl", (database, scan) -> scan.objects().aclItems(database.address()));
+    }
+
+    private static Stream<DatabaseDef> databases(ViewBuilder.Scan scan) {
+        return scan.objects().catalog().access().shared().databases().values().stream();
+    }
+
+    private static ViewBuilder<?> databaseSettings() {
+        return view(
+                        "pg_db_role_setting",
+                        scan -> databases(scan)
+                                .filter(database -> !database.settings().isEmpty()))
+                .column("setdatabase", DatabaseDef::oid)
+                .column("setrole", database -> 0L)
+                .column(
+                        "setconfig",
+                        database -> database.settings().entrySet().stream()
+                                .map(Object::toString)
+                                .toList());
+    }
+
+    private static ViewBuilder<?> memberships() {
+        return view("pg_auth_members", scan -> scan.objects().catalog().access().shared().memberships().stream())
+                .column(
+                        "oid",
+                        grant -> Integer.toUnsignedLong(
+                                List.of(grant.role() << 20, grant.member() << 10, grant.grantor())
+                                        .hashCode()))
+                .column("roleid", grant -> PgObjects.userOid(grant.role()))
+                .column("member", grant -> PgObjects.userOid(grant.member()))
+                .column("grantor", grant -> PgObjects.userOid(grant.grantor()))
+                .column("admin_option", Membership::admin)
+                .column("inherit_option", Membership::inherit)
+                .column("set_option", Membership::set);
     }
 
     private static ViewBuilder<?> roles(String name) {
         return view(name, scan -> scan.objects().catalog().access().users().stream())
                 .column("rolname", UserDef::name)
                 .column("rolsuper", UserDef::administrator)
+                .column("rolinherit", user -> !user.noInherit())
+                .column("rolcreaterole", UserDef::createsRoles)
+                .column("rolcreatedb", UserDef::createsDatabases)
                 .column("rolcanlogin", UserDef::canLogIn)
                 .column("oid", user -> PgObjects.userOid(user.id()));
     }

@@ -33,7 +33,6 @@ import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.planner.system.ViewBuilder.Property;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
@@ -323,7 +322,7 @@ final class RoutineViews {
     private static <T> ViewBuilder<T> addType(
             ViewBuilder<T> view, String prefix, Function<T, @Nullable Parameter> parameter) {
         return view.text("data_type", ViewBuilder.optional(parameter, RoutineViews::dataType))
-                .text(prefix + "_catalog", ViewBuilder.optional(parameter, found -> Catalog.SQL_NAME))
+                .catalogName(prefix + "_catalog", item -> parameter.apply(item) != null)
                 .column(prefix + "_schema", (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::schema))
                 .column(prefix + "_name", (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::name));
     }
@@ -393,8 +392,9 @@ final class RoutineViews {
         Authorizer user = scan.services().authorizer();
         return scan.catalog().access().acl(ObjectAddress.of(routine)).entries().stream()
                 .filter(entry -> user.isAdministrator()
-                        || List.of(user.userId(), UserDef.PUBLIC_ID).contains(entry.grantee())
-                        || entry.grantor() == user.userId())
+                        || entry.grantee() == UserDef.PUBLIC_ID
+                        || user.inherits(entry.grantee())
+                        || user.inherits(entry.grantor()))
                 .map(entry -> new Grant(routine, entry));
     }
 

@@ -10,7 +10,6 @@ import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgTrigger;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.planner.system.ViewBuilder.Scan;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -95,7 +94,7 @@ final class TriggerViews {
                                         .map(event -> new Use<>(owner, event))))
                 .name("trigger", Use::name)
                 .text("event_manipulation", use -> use.item.name())
-                .text("event_object_catalog", use -> Catalog.SQL_NAME)
+                .catalogName("event_object_catalog", use -> true)
                 .text("event_object_schema", use -> use.name().schema())
                 .column("event_object_table", use -> use.owner.relation().name().name())
                 .column("action_order", TriggerViews::order)
@@ -129,7 +128,7 @@ final class TriggerViews {
                         scan -> visible(scan)
                                 .flatMap(owner -> owner.columnNames().map(column -> new Use<>(owner, column))))
                 .name("trigger", Use::name)
-                .text("event_object_catalog", use -> Catalog.SQL_NAME)
+                .catalogName("event_object_catalog", use -> true)
                 .text("event_object_schema", use -> use.name().schema())
                 .column("event_object_table", use -> use.owner.relation().name().name())
                 .column("event_object_column", Use::item)

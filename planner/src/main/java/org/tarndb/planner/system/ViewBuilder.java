@@ -230,9 +230,17 @@ final class ViewBuilder<T> {
 
     /** Adds the catalog, schema and name of an object as three columns with a common prefix. */
     ViewBuilder<T> name(String prefix, Function<T, @Nullable ObjectName> name) {
-        return text(prefix + "_catalog", optional(name, found -> Catalog.SQL_NAME))
+        return catalogName(prefix + "_catalog", item -> name.apply(item) != null)
                 .text(prefix + "_schema", optional(name, ObjectName::schema))
                 .text(prefix + "_name", optional(name, ObjectName::name));
+    }
+
+    /** Adds a column with the name of the database, which is NULL for the items that fail a test. */
+    ViewBuilder<T> catalogName(String column, Predicate<T> present) {
+        return column(
+                column + " name",
+                (item, scan) ->
+                        present.test(item) ? scan.catalog().access().database().name() : null);
     }
 
     /** Adds the number, SQLSTATE and message of an error. */

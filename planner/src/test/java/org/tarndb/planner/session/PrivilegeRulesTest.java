@@ -145,6 +145,10 @@ class PrivilegeRulesTest {
             ALTER USER eve SUPERUSER
             ALTER USER tarn PASSWORD 'x'
             DROP USER other
+            GRANT other TO eve
+            CREATE DATABASE n
+            ALTER DATABASE postgres IS_TEMPLATE true
+            DROP DATABASE postgres
             DROP OWNED BY other
             REASSIGN OWNED BY other TO eve
             GRANT ALL ON t TO eve

@@ -34,7 +34,7 @@ class SequenceCrashTest {
     private static final Path DIRECTORY = Path.of("/db");
 
     /** Runs an action on a deterministic schedule. The database is not closed unless the action closes it. */
-    private static void withDatabase(SimulatedFileSystem files, Consumer<Client> action) {
+    static void withDatabase(SimulatedFileSystem files, Consumer<Client> action) {
         try (DeterministicScheduler scheduler = new DeterministicScheduler(1)) {
             Env env = InMemoryDatabase.env(scheduler).withFiles(files);
             Call<?> call = scheduler

@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -8,25 +9,29 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 
-/** The users of a catalog and the access control lists of its objects. Immutable. */
+/** The users and databases of a server, and the access control lists of one database's objects. Immutable. */
 @StoredAs(AccessControl.StoredAccess.class)
 public final class AccessControl {
     /** The state of a new database, in which every user may look up the objects of the default schema. */
     public static final AccessControl INITIAL = new AccessControl(
-            new TreeMap<>(Map.of(UserDef.BUILT_IN.id(), UserDef.BUILT_IN)),
+            SharedCatalog.INITIAL,
+            DatabaseDef.MAIN.oid(),
             AddressMap.of(Map.of(ObjectAddress.schema(Catalog.DEFAULT_SCHEMA), publicSchemaAcl())));
 
-    private final SortedMap<Long, UserDef> users;
+    private final SharedCatalog shared;
+    private final long databaseOid;
     private final AddressMap<Acl> acls;
 
-    private AccessControl(SortedMap<Long, UserDef> users, AddressMap<Acl> acls) {
-        this.users = users;
+    private AccessControl(SharedCatalog shared, long databaseOid, AddressMap<Acl> acls) {
+        this.shared = shared;
+        this.databaseOid = databaseOid;
         this.acls = acls;
     }
 
@@ -37,17 +42,31 @@ public final class AccessControl {
         return new Acl(owner, entries, true);
     }
 
+    public SharedCatalog shared() {
+        return shared;
+    }
+
+    /** Returns the database to which this catalog belongs. */
+    public DatabaseDef database() {
+        return Objects.requireNonNull(shared.databases().get(databaseOid));
+    }
+
+    /** Returns the database that an address denotes, or null if it has been dropped. */
+    public @Nullable DatabaseDef database(ObjectAddress address) {
+        return shared.databases().get(address.part() == 0 ? databaseOid : address.part());
+    }
+
     /** Returns all users in creation order. */
     public List<UserDef> users() {
-        return List.copyOf(users.values());
+        return List.copyOf(shared.users().values());
     }
 
     public @Nullable UserDef user(long id) {
-        return users.get(id);
+        return shared.users().get(id);
     }
 
     public @Nullable UserDef user(String name) {
-        for (UserDef user : users.values()) {
+        for (UserDef user : shared.users().values()) {
             if (user.name().equals(name)) {
                 return user;
             }
@@ -66,56 +85,110 @@ public final class AccessControl {
 
     /** Returns the name of a user that an access control list refers to. */
     public String nameOf(long userId) {
-        return Objects.requireNonNull(users.get(userId)).name();
+        return Objects.requireNonNull(shared.users().get(userId)).name();
     }
 
     long highestUserId() {
-        return users.lastKey();
+        return shared.users().lastKey();
     }
 
     /** Returns the list of an object. An object that no longer exists belongs to the built-in administrator. */
     public Acl acl(ObjectAddress address) {
-        Acl acl = acls.get(address);
+        DatabaseDef database = address.kind() == ObjectKind.DATABASE ? database(address) : null;
+        Acl acl = database == null ? acls.get(address) : database.acl();
         return acl == null ? Acl.initial(address.kind()) : acl;
     }
 
     /** Returns the objects that a user, other than the built-in administrator, owns or has privileges on. */
     public List<ObjectAddress> dependentsOf(long userId) {
-        return acls.toMap().keySet().stream()
+        return Stream.concat(
+                        acls.toMap().keySet().stream(),
+                        shared.databases().values().stream().map(DatabaseDef::address))
                 .filter(address -> acl(address).users().contains(userId))
                 .toList();
     }
 
-    public AccessControl withUser(UserDef user) {
-        SortedMap<Long, UserDef> changed = new TreeMap<>(users);
-        changed.put(user.id(), user);
-        return new AccessControl(changed, acls);
+    /** Returns a copy with another shared catalog, which must contain this database. */
+    public AccessControl withShared(SharedCatalog changed) {
+        return with(changed, databaseOid);
     }
 
-    public AccessControl withoutUser(long id) {
-        SortedMap<Long, UserDef> changed = new TreeMap<>(users);
-        changed.remove(id);
-        return new AccessControl(changed, acls);
+    /** Returns the state for a copy of this database that is another database of the server. */
+    public AccessControl asDatabase(DatabaseDef copy) {
+        return with(shared.withDatabase(copy.oid(), copy), copy.oid());
     }
 
+    /** Returns the state for a copy of this database that is the main database of a new server. */
+    public AccessControl asMainDatabase() {
+        SharedCatalog alone = new SharedCatalog(
+                0, shared.lastId(), shared.users(), shared.memberships(), SharedCatalog.INITIAL.databases());
+        DatabaseDef main = DatabaseDef.MAIN
+                .withAcl(database().acl())
+                .withSettings(database().settings());
+        return with(alone.withDatabase(main.oid(), main), main.oid());
+    }
+
+    /** The default schema follows the owner of its database, as if it belonged to {@code pg_database_owner}. */
+    private AccessControl with(SharedCatalog changed, long oid) {
+        ObjectAddress schema = ObjectAddress.schema(Catalog.DEFAULT_SCHEMA);
+        long owner = Objects.requireNonNull(changed.databases().get(oid)).acl().owner();
+        Acl acl = acls.get(schema);
+        boolean follows = acl != null
+                && acl.owner() != owner
+                && acl.owner() == database().acl().owner();
+        return new AccessControl(
+                changed, oid, follows ? acls.with(schema, acl(schema).withOwner(owner)) : acls);
+    }
+
+    /** Returns a copy with another list for an object or for {@link ObjectAddress#DATABASE}. */
     public AccessControl withAcl(ObjectAddress address, Acl acl) {
-        return new AccessControl(users, acls.with(address, acl));
+        return address.kind() == ObjectKind.DATABASE
+                ? withShared(shared.withDatabase(database().oid(), database().withAcl(acl)))
+                : new AccessControl(shared, databaseOid, acls.with(address, acl));
     }
 
     AccessControl retaining(long id, Predicate<ObjectAddress> exists) {
-        return new AccessControl(users, acls.retaining(id, exists));
+        return new AccessControl(shared, databaseOid, acls.retaining(id, exists));
     }
 
+    /** The databases are empty if they are the initial ones, and the OID is 0 for the main database. */
     record StoredAccess(
             @Stored(1) SortedMap<Long, UserDef> users,
-            @Stored(2) Map<ObjectAddress, Acl> acls) implements Supplier<AccessControl> {
+            @Stored(2) Map<ObjectAddress, Acl> acls,
+            @Stored(3) List<Membership> memberships,
+            @Stored(4) SortedMap<Long, DatabaseDef> databases,
+            @Stored(5) long databaseOid,
+            @Stored(6) long version,
+            @Stored(7) long lastId)
+            implements Supplier<AccessControl> {
         StoredAccess(AccessControl access) {
-            this(access.users, access.acls.toMap());
+            this(
+                    access.shared.users(),
+                    access.acls.toMap(),
+                    access.shared.memberships(),
+                    access.shared.databases().equals(SharedCatalog.INITIAL.databases())
+                            ? new TreeMap<>()
+                            : access.shared.databases(),
+                    access.databaseOid == DatabaseDef.MAIN.oid() ? 0 : access.databaseOid,
+                    access.shared.version(),
+                    access.shared.lastId());
         }
 
         @Override
         public AccessControl get() {
-            return new AccessControl(users, AddressMap.of(acls));
+            Map<ObjectAddress, Acl> ofObjects = new HashMap<>(acls);
+            Acl ofDatabase =
+                    ofObjects.remove(ObjectAddress.DATABASE); // Files without a list of databases have it here.
+            AccessControl access = new AccessControl(
+                    new SharedCatalog(
+                            version,
+                            lastId,
+                            users,
+                            memberships,
+                            databases.isEmpty() ? SharedCatalog.INITIAL.databases() : databases),
+                    databaseOid == 0 ? DatabaseDef.MAIN.oid() : databaseOid,
+                    AddressMap.of(ofObjects));
+            return ofDatabase == null ? access : access.withAcl(ObjectAddress.DATABASE, ofDatabase);
         }
     }
 }

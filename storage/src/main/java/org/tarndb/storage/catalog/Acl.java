@@ -49,9 +49,9 @@ public record Acl(
         return new Acl(owner, entries, false);
     }
 
-    boolean allows(long user, Privilege privilege) {
+    boolean allows(Set<Long> roles, Privilege privilege) {
         for (Entry entry : entries) {
-            if (entry.privilege == privilege && (entry.grantee == user || entry.grantee == UserDef.PUBLIC_ID)) {
+            if (entry.privilege == privilege && (entry.grantee == UserDef.PUBLIC_ID || roles.contains(entry.grantee))) {
                 return true;
             }
         }

@@ -2,6 +2,8 @@ package org.tarndb.storage.catalog;
 
 import java.util.Collection;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -15,14 +17,45 @@ public record Authorizer(Catalog catalog, long userId) {
         return user != null && user.administrator();
     }
 
-    /** Returns whether the user owns an object or is an administrator. */
+    /** Returns the user and the roles whose privileges it inherits, nearest first. */
+    public Set<Long> inheritedRoles() {
+        return catalog.access().shared().rolesOf(userId, Membership::inherit);
+    }
+
+    /** Returns whether the user has the privileges of a role. */
+    public boolean inherits(long role) {
+        return role == userId || isAdministrator() || inheritedRoles().contains(role);
+    }
+
+    /** Returns whether the user may become a role with SET ROLE. */
+    public boolean canSet(long role) {
+        return isAdministrator()
+                || catalog.access().shared().rolesOf(userId, Membership::set).contains(role);
+    }
+
+    /** Returns whether the user, or a role of which it is a member, has ADMIN OPTION on a role. */
+    public boolean administers(long role) {
+        SharedCatalog shared = catalog.access().shared();
+        Set<Long> members = shared.rolesOf(userId, grant -> true);
+        return isAdministrator()
+                || shared.memberships().stream()
+                        .anyMatch(grant -> grant.role() == role && grant.admin() && members.contains(grant.member()));
+    }
+
+    /** Returns whether the user is an administrator or has an attribute, which is never inherited. */
+    public boolean hasAttribute(Predicate<UserDef> attribute) {
+        UserDef user = catalog.access().user(userId);
+        return user != null && (user.administrator() || attribute.test(user));
+    }
+
+    /** Returns whether the user has the privileges of an object's owner. */
     public boolean owns(ObjectAddress address) {
-        return isAdministrator() || catalog.access().acl(address).owner() == userId;
+        return inherits(catalog.access().acl(address).owner());
     }
 
     public boolean has(ObjectAddress address, Privilege privilege) {
         boolean exists = userId == UserDef.PUBLIC_ID || catalog.access().user(userId) != null;
-        return isAdministrator() || (exists && catalog.access().acl(address).allows(userId, privilege));
+        return isAdministrator() || (exists && catalog.access().acl(address).allows(inheritedRoles(), privilege));
     }
 
     public boolean has(SchemaObject object, Privilege privilege) {

@@ -25,7 +25,7 @@ import org.tarndb.storage.type.ExtensionType;
  */
 @StoredAs(CatalogCodec.StoredCatalog.class)
 public final class Catalog {
-    /** The SQL catalog name, which is the first part of a fully qualified table name. */
+    /** The name of the main database, which is the first part of its fully qualified table names. */
     public static final String SQL_NAME = "tarn";
 
     public static final String DEFAULT_SCHEMA = "public";
@@ -223,6 +223,9 @@ public final class Catalog {
 
     /** Returns the unqualified name of an object or part, or null if it does not exist. */
     public @Nullable String nameOf(ObjectAddress address) {
+        if (address.equals(ObjectAddress.DATABASE)) {
+            return access.database().name();
+        }
         if (address.id() == 0) {
             return address.kind() != ObjectKind.SCHEMA || schemas.contains(address.name()) ? address.name() : null;
         }
@@ -341,6 +344,10 @@ public final class Catalog {
                 publications,
                 comments,
                 changed);
+    }
+
+    public Catalog withShared(SharedCatalog changed) {
+        return withAccess(access.withShared(changed));
     }
 
     public boolean hasTemporarySchemas() {

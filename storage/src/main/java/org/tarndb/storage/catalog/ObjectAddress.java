@@ -8,7 +8,8 @@ import org.tarndb.storage.format.Stored;
  * it, except for a schema.
  *
  * @param id the ID of a schema object or of the object that contains a part; otherwise 0
- * @param part the number of a column, the ID of an index or constraint, or the ID of a published table; otherwise 0
+ * @param part the number of a column, the ID of an index or constraint, the ID of a published table, or the OID of a
+ *     database; otherwise 0
  * @param name the name of a schema, publication or database; otherwise empty, except for {@link #inRowValue}
  */
 public record ObjectAddress(
@@ -16,6 +17,7 @@ public record ObjectAddress(
         @Stored(2) long id,
         @Stored(4) long part,
         @Stored(3) String name) {
+    /** The database to which a catalog belongs, whatever its name. See also {@link DatabaseDef#address}. */
     public static final ObjectAddress DATABASE = new ObjectAddress(ObjectKind.DATABASE, 0, 0, Catalog.SQL_NAME);
 
     public static ObjectAddress of(SchemaObject object) {

@@ -302,7 +302,8 @@ public final class DatabaseFiles implements AutoCloseable {
         deleteTree(files, directory.resolve(DAMAGED_NAME));
     }
 
-    private static void deleteTree(FileSystem files, Path path) {
+    /** Deletes a file or a directory with its contents, if it exists. Does not sync the parent. */
+    public static void deleteTree(FileSystem files, Path path) {
         if (files.isDirectory(path)) {
             files.list(path).forEach(entry -> deleteTree(files, entry));
             files.deleteDirectory(path);

@@ -79,21 +79,29 @@ final class BackupJob implements AutoCloseable {
         return StoreManager.inDirectory(env.files(), StorageOptions.defaults(), Path.of(""), files);
     }
 
-    /** Adds a backup of a pinned state. Requires the repository's lock. */
-    BackupInfo backUp(ConfirmedState state, long createdMicros) {
-        // Forks keep their layers, whatever dumps and compactions do meanwhile.
-        DatabaseVersion version = NamedStore.replaceAll(
-                state.version(),
+    /** Returns a version without temporary rows, whose stores keep their layers during dumps and compactions. */
+    static DatabaseVersion withFixedLayers(DatabaseVersion version) {
+        return NamedStore.replaceAll(
+                version,
                 named -> named.table().name().isTemporary()
                         ? SortedStore.empty()
                         : StoreTransitions.fork(named.store()));
+    }
+
+    static long inlineBytes(int storeCount) {
+        return Math.min(MAX_INLINE_BYTES, MAX_TOTAL_INLINE_BYTES / Math.max(1, storeCount));
+    }
+
+    /** Adds a backup of a pinned state. Requires the repository's lock. */
+    BackupInfo backUp(ConfirmedState state, long createdMicros) {
+        DatabaseVersion version = withFixedLayers(state.version());
         List<NamedStore> stores = NamedStore.allOf(version);
         long lastNumber = stores.stream()
                 .flatMap(named -> named.store().runs().stream())
                 .mapToLong(Run::number)
                 .max()
                 .orElse(0);
-        long inlineBytes = Math.min(MAX_INLINE_BYTES, MAX_TOTAL_INLINE_BYTES / Math.max(1, stores.size()));
+        long inlineBytes = inlineBytes(stores.size());
         StoreManager scratch = scratchStores(
                 repository.store instanceof DirectoryStore directory ? directory.temporaryFiles() : temporary);
         try {

@@ -2,6 +2,7 @@ package org.tarndb.txn.backup;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -11,19 +12,29 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.check.CheckResult;
+import org.tarndb.storage.checkpoint.CheckpointStore;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.TimeSlice;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
+import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.run.Run;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.recovery.Recovery;
 import org.tarndb.txn.snapshot.RetentionPolicy;
+import org.tarndb.txn.status.TransactionOutcomes;
 
 /**
  * The backup operations of a database. Each one runs in the calling thread and blocks no writer. All of them throw
@@ -173,6 +184,45 @@ public final class Backups {
         try (BackupJob job = start(location, access, cancellation)) {
             return job.restore(target, path);
         }
+    }
+
+    /** Creates a database in an empty directory from a pinned version. The two share their runs through hard links. */
+    public void copy(DatabaseVersion version, Path directory, Cancellation cancellation) {
+        FileSystem files = env.files();
+        DatabaseVersion forked = BackupJob.withFixedLayers(version);
+        Set<Run> shared = new HashSet<>();
+        NamedStore.allOf(forked).forEach(named -> shared.addAll(named.store().runs()));
+        DatabaseFiles.createCopy(env, directory, copy -> {
+            StoreManager stores =
+                    StoreManager.inDirectory(files, StorageOptions.defaults(), copy.checkpointDirectory(), null);
+            CheckpointStore checkpoints = CheckpointStore.open(files, stores.directory(), copy.databaseId());
+            try {
+                for (Run run : shared) {
+                    stores.directory().reserveNumber(run.number());
+                    Path link = copy.checkpointDirectory().resolve(run.path().getFileName());
+                    try {
+                        files.link(run.path(), link);
+                    } catch (TarnException e) { // The file system may lack hard links.
+                        DirectoryStore.writeFile(
+                                files,
+                                link,
+                                true,
+                                pieces -> DirectoryStore.readFile(files, run.path(), cancellation, pieces));
+                    }
+                }
+                long inlineBytes =
+                        BackupJob.inlineBytes(NamedStore.allOf(forked).size());
+                checkpoints.write(
+                        NamedStore.replaceAll(
+                                forked,
+                                named -> stores.diskSpace(named.index())
+                                        .export(named.store(), inlineBytes, cancellation::throwIfCancelled)),
+                        Recovery.standaloneProperties(forked, new TransactionOutcomes()));
+                return forked.csn();
+            } finally {
+                stores.directory().close(checkpoints.neededRuns());
+            }
+        });
     }
 
     /** Returns the bytes that the running operations have copied or verified, or null if there are none. */

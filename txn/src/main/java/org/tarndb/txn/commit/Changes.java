@@ -179,4 +179,8 @@ public record Changes(
     public boolean isEmpty() {
         return catalogChanges.isEmpty() && writeSet.isEmpty();
     }
+
+    public boolean affectsSharedCatalog() {
+        return !catalogChanges().isEmpty() && catalogChanges().stream().anyMatch(CatalogChange::isShared);
+    }
 }

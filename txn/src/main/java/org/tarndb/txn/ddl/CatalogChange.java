@@ -8,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -347,12 +349,20 @@ public sealed interface CatalogChange {
         }
     }
 
+    /** Returns whether the change affects the {@link SharedCatalog}. */
+    default boolean isShared() {
+        return this instanceof PutUser
+                || this instanceof DropUser
+                || this instanceof SetMemberships
+                || this instanceof PutDatabase;
+    }
+
     /** Creates a user, or replaces the one with the same ID. */
     @Stored(22)
     record PutUser(@Stored(1) UserDef user) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withAccess(catalog.access().withUser(user));
+            return catalog.withShared(catalog.access().shared().withUser(user.id(), user));
         }
     }
 
@@ -360,7 +370,45 @@ public sealed interface CatalogChange {
     record DropUser(@Stored(1) long id) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withAccess(catalog.access().withoutUser(id));
+            return catalog.withShared(catalog.access().shared().withUser(id, null));
+        }
+    }
+
+    @Stored(60)
+    record SetMemberships(@Stored(1) List<Membership> memberships) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withShared(catalog.access().shared().withMemberships(memberships));
+        }
+    }
+
+    /** Adds or replaces the entry of a database, or removes it if it is null. */
+    @Stored(61)
+    record PutDatabase(
+            @Stored(1) long oid,
+            @Stored(value = 2, nullable = true) @Nullable DatabaseDef database) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withShared(catalog.access().shared().withDatabase(oid, database));
+        }
+    }
+
+    /** Ends the changes that bring a copy of the shared catalog up to date. */
+    @Stored(62)
+    record SetSharedVersion(
+            @Stored(1) long version, @Stored(2) long lastId) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withShared(catalog.access().shared().withVersion(version, lastId));
+        }
+    }
+
+    /** Makes a copy of a database another database of the server. */
+    @Stored(63)
+    record BecomeDatabase(@Stored(1) DatabaseDef database) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withAccess(catalog.access().asDatabase(database));
         }
     }
 

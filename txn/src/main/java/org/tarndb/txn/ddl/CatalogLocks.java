@@ -42,6 +42,14 @@ public final class CatalogLocks {
         return LockKey.name(USERS, name);
     }
 
+    public static LockKey ofMemberships() {
+        return LockKey.name(DEFINITIONS, "role memberships");
+    }
+
+    public static LockKey ofDatabase(String name) {
+        return LockKey.name(DEFINITIONS, "database \"" + name + "\"");
+    }
+
     /** Returns the key that keeps a user from being altered or dropped. */
     public static LockKey ofUser(long userId) {
         return LockKey.name(DEFINITIONS, "definition of user " + userId);

@@ -1,12 +1,14 @@
 package org.tarndb.txn.memory;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The memory pool shared by a database's transactions, queries and version history. All sizes are estimated heap bytes.
- * Thread-safe.
+ * The memory pool shared by the transactions, queries and version histories of a server's databases, each of which has
+ * one instance. All sizes are estimated heap bytes. Thread-safe.
  */
 public final class MemoryAccount {
     /** One eighth of the limit is reserved for small transactions, so that a large one cannot starve them. */
@@ -20,11 +22,13 @@ public final class MemoryAccount {
     private static final long MIN_QUERY_LIMIT_BYTES = 8 << 20;
 
     private final long limitBytes;
-    private final AtomicLong queryBytes = new AtomicLong();
+    private final AtomicLong queryBytes;
     private final AtomicLong spilledBytes = new AtomicLong();
     private final AtomicLong spilledStatements = new AtomicLong();
-    private final AtomicLong transactionBytes = new AtomicLong();
-    private volatile long historyBytes;
+    private final AtomicLong transactionBytes;
+    private final AtomicLong allHistoryBytes;
+    private final List<MemoryAccount> accounts;
+    private final AtomicLong historyBytes = new AtomicLong();
     private volatile Evictable history = bytes -> false;
     private volatile Evictable cache = bytes -> false;
 
@@ -33,6 +37,30 @@ public final class MemoryAccount {
             throw new IllegalArgumentException("memory limit must be positive: " + limitBytes);
         }
         this.limitBytes = limitBytes;
+        this.queryBytes = new AtomicLong();
+        this.transactionBytes = new AtomicLong();
+        this.allHistoryBytes = new AtomicLong();
+        this.accounts = new CopyOnWriteArrayList<>(List.of(this));
+    }
+
+    /** Creates the account of another database in the same pool. */
+    public MemoryAccount(MemoryAccount pool) {
+        this.limitBytes = pool.limitBytes;
+        this.queryBytes = pool.queryBytes;
+        this.transactionBytes = pool.transactionBytes;
+        this.allHistoryBytes = pool.allHistoryBytes;
+        this.accounts = pool.accounts;
+        accounts.add(this);
+    }
+
+    /** Removes the history of a closed database from the pool. */
+    public void close() {
+        accounts.remove(this);
+        setHistoryBytes(0);
+    }
+
+    private boolean evictHistory(long bytes) {
+        return history.evict(bytes) || accounts.stream().anyMatch(other -> other != this && other.history.evict(bytes));
     }
 
     /** Sets the version history, which is evicted before a reservation fails. */
@@ -59,17 +87,17 @@ public final class MemoryAccount {
     }
 
     public long historyBytes() {
-        return historyBytes;
+        return historyBytes.get();
     }
 
     /** Updates the size of the history. The caller must evict any {@link #excessBytes}. */
     public void setHistoryBytes(long bytes) {
-        historyBytes = bytes;
+        allHistoryBytes.addAndGet(bytes - historyBytes.getAndSet(bytes));
     }
 
     /** Returns the amount by which usage exceeds the limit, or 0. */
     public long excessBytes() {
-        return Math.max(0, transactionBytes.get() + competingQueryBytes() + historyBytes - limitBytes);
+        return Math.max(0, transactionBytes.get() + competingQueryBytes() + allHistoryBytes.get() - limitBytes);
     }
 
     /**
@@ -84,12 +112,12 @@ public final class MemoryAccount {
         ceiling -= competingQueryBytes();
         while (true) {
             long used = transactionBytes.get();
-            long missing = used + historyBytes + bytes - ceiling;
+            long missing = used + allHistoryBytes.get() + bytes - ceiling;
             if (missing <= 0) {
                 if (transactionBytes.compareAndSet(used, used + bytes)) {
                     return true;
                 }
-            } else if (used + bytes > ceiling || !(cache.evict(missing) || history.evict(missing))) {
+            } else if (used + bytes > ceiling || !(cache.evict(missing) || evictHistory(missing))) {
                 return false;
             }
         }
@@ -145,7 +173,7 @@ public final class MemoryAccount {
         long excess = excessBytes();
         if (excess > 0) {
             cache.evict(excess);
-            history.evict(excess);
+            evictHistory(excess);
         }
     }
 

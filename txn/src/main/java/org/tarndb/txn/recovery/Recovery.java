@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
@@ -139,7 +141,10 @@ public final class Recovery {
 
     /** Writes the checkpoint of a restored or salvaged database, which neither archives nor belongs to a cluster. */
     public void checkpointCopy(DatabaseVersion content) {
-        version = content.withCatalog(content.catalog().withoutArchive());
+        Catalog catalog = content.catalog().withoutArchive();
+        AccessControl access = catalog.access();
+        version =
+                content.withCatalog(access.database().isMain() ? catalog : catalog.withAccess(access.asMainDatabase()));
         maintenance.checkpoint(version, standaloneProperties(version, properties.outcomes()), () -> {});
     }
 

@@ -58,6 +58,9 @@ public final class TransactionContext {
     /** The number of writing transactions that have rolled back or failed to commit. */
     public final LongAdder aborts = new LongAdder();
 
+    /** The server to which the database belongs. */
+    public volatile DatabaseGroup group = new DatabaseGroup(this);
+
     private final AtomicLong lastTransactionNumber = new AtomicLong();
     private final AtomicLong lastObjectId = new AtomicLong();
     private final Map<Long, AtomicLong> lastRowIds = new ConcurrentHashMap<>();

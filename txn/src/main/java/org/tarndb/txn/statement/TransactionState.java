@@ -33,6 +33,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.memory.TransactionMemory;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.view.VersionReadView;
@@ -107,6 +108,10 @@ public final class TransactionState extends ActiveTransaction {
     private @Nullable ChangedCatalog tipCatalog;
 
     private @Nullable TableDef rewrittenTable;
+
+    /** The owner of the locks that {@link DatabaseGroup#lock} takes in the main database. */
+    @Nullable
+    LockOwner serverLocks;
 
     public TransactionState(
             TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {

@@ -1,5 +1,7 @@
 package org.tarndb.parser.ast.statement;
 
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
@@ -13,7 +15,15 @@ public record UserOptions(
         @Nullable Boolean superuser,
         @Nullable Boolean login,
         @Nullable String password,
-        Position position) implements Node {
+        @Nullable Boolean createDb,
+        @Nullable Boolean createRole,
+        @Nullable Boolean inherit,
+        Position position)
+        implements Node {
+    public boolean changesAttributes() {
+        return Stream.of(superuser, login, createDb, createRole, inherit).anyMatch(Objects::nonNull);
+    }
+
     /** Omits the password. */
     @Override
     public String toString() {

@@ -10,9 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -33,7 +36,16 @@ final class AccessScript {
         catalog.access().users().stream()
                 .filter(user -> !user.equals(UserDef.BUILT_IN))
                 .forEach(script::addUser);
-        script.addAcl(ObjectAddress.DATABASE);
+        MembershipExecutor.withoutAbandoned(catalog.access().shared().memberships())
+                .forEach(script::addMembership);
+        DatabaseDef database = catalog.access().database();
+        // The script of another database must also load under another name.
+        if (database.isMain()) {
+            script.addAcl(ObjectAddress.DATABASE);
+            database.settings()
+                    .forEach((name, value) -> script.statements.add(
+                            "ALTER DATABASE " + quote(database.name()) + " SET " + PgRoutines.setting(name, value)));
+        }
         catalog.schemas().stream()
                 .filter(schema -> !SearchPath.isTemporary(schema))
                 .map(ObjectAddress::schema)
@@ -57,7 +69,14 @@ final class AccessScript {
     private void addUser(UserDef user) {
         statements.add((user.isBuiltIn() ? "ALTER" : "CREATE") + " USER " + quote(user.name())
                 + (user.administrator() ? " SUPERUSER" : "") + (user.canLogIn() ? "" : " NOLOGIN")
+                + (user.createsDatabases() ? " CREATEDB" : "") + (user.createsRoles() ? " CREATEROLE" : "")
+                + (user.noInherit() ? " NOINHERIT" : "")
                 + (user.verifier() == null ? "" : " PASSWORD '" + user.verifier() + "'"));
+    }
+
+    private void addMembership(Membership grant) {
+        statements.add("GRANT " + name(grant.role()) + " TO " + name(grant.member()) + " WITH ADMIN " + grant.admin()
+                + ", INHERIT " + grant.inherit() + ", SET " + grant.set() + " GRANTED BY " + name(grant.grantor()));
     }
 
     private void addAcl(ObjectAddress address) {

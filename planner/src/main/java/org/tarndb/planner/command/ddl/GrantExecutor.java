@@ -2,6 +2,8 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -55,7 +57,12 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
         }
         return Stream.of(
                 switch (node.type()) {
-                    case DATABASE -> database(name);
+                    case DATABASE ->
+                        ddl.catalog()
+                                .access()
+                                .shared()
+                                .requireDatabase(name.last().text())
+                                .address();
                     case SCHEMA -> ObjectAddress.schema(schema(name));
                     // ON TABLE accepts any relation.
                     case TABLE ->
@@ -80,13 +87,6 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
         return schema;
     }
 
-    private static ObjectAddress database(QualifiedName name) {
-        if (!name.last().text().equals(Catalog.SQL_NAME)) {
-            throw errorAt(name, ErrorCode.UNDEFINED_DATABASE, "database \"" + name + "\" does not exist");
-        }
-        return ObjectAddress.DATABASE;
-    }
-
     private static Privilege privilege(Identifier name, ObjectKind kind) {
         Privilege privilege = Privilege.find(name.text());
         if (privilege == null) {
@@ -101,10 +101,16 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
         return privilege;
     }
 
-    /** Applies the statement to one object. An administrator acts as the object's owner. */
+    /** Applies the statement to one object. The user acts as the owner, or as its role with the most grant options. */
     private Acl apply(Acl acl, ObjectAddress object, List<Long> grantees) {
         Authorizer user = ddl.session().authorizer();
-        long grantor = user.isAdministrator() ? acl.owner() : user.userId();
+        long grantor = user.inherits(acl.owner())
+                ? acl.owner()
+                : Collections.max(
+                        user.inheritedRoles(),
+                        Comparator.comparingLong(role -> requested(object).stream()
+                                .filter(privilege -> acl.canGrant(role, privilege))
+                                .count()));
         Acl changed = acl;
         for (Privilege privilege : grantable(acl, object, grantor)) {
             for (long grantee : grantees) {
@@ -122,12 +128,7 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
 
     /** Returns the requested privileges for which the grantor has the grant option, and warns about the others. */
     private List<Privilege> grantable(Acl acl, ObjectAddress object, long grantor) {
-        List<Privilege> requested = node.privileges().isEmpty()
-                ? object.kind().privileges()
-                : node.privileges().stream()
-                        .map(name -> privilege(name, object.kind()))
-                        .toList();
-        List<Privilege> allowed = requested.stream()
+        List<Privilege> allowed = requested(object).stream()
                 .filter(privilege -> acl.canGrant(grantor, privilege))
                 .toList();
         if (allowed.isEmpty() || allowed.size() < node.privileges().size()) {
@@ -138,5 +139,13 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
                             + object.describe(ddl.catalog()));
         }
         return allowed;
+    }
+
+    private List<Privilege> requested(ObjectAddress object) {
+        return node.privileges().isEmpty()
+                ? object.kind().privileges()
+                : node.privileges().stream()
+                        .map(name -> privilege(name, object.kind()))
+                        .toList();
     }
 }

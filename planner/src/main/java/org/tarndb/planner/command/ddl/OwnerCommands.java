@@ -7,8 +7,10 @@ import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.DropOwned;
 import org.tarndb.parser.ast.statement.ReassignOwned;
 import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -23,6 +25,9 @@ public final class OwnerCommands {
             case SCHEMA -> {
                 String schema = ObjectCommands.schemaName(node.name());
                 ddl.names().requireSchema(schema);
+                if (ddl.catalog().access().acl(ObjectAddress.schema(schema)).owner() != owner) {
+                    ddl.session().authorizer().require(ObjectAddress.DATABASE, Privilege.CREATE);
+                }
                 setOwner(ddl, ObjectAddress.schema(schema), owner);
             }
             case INDEX -> ddl.session().context().warn("cannot change owner of index \"" + node.name() + "\"");
@@ -41,6 +46,10 @@ public final class OwnerCommands {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot change owner of " + object.describe())
                     .withHint("Change the owner of its table instead.");
         }
+        Authorizer user = ddl.session().authorizer();
+        if (!user.isAdministrator() && owner != user.asOwnerOf(object).userId()) {
+            new Authorizer(user.catalog(), owner).requireOnSchema(object.name().schema(), Privilege.CREATE);
+        }
         setOwner(ddl, address, owner);
         ddl.catalog().sequencesOf(object).forEach(sequence -> setOwner(ddl, ObjectAddress.of(sequence), owner));
     }
@@ -54,7 +63,7 @@ public final class OwnerCommands {
     }
 
     public static void reassign(DdlContext ddl, ReassignOwned node) {
-        long owner = UserCommands.resolve(ddl, node.owner());
+        long owner = UserCommands.inherited(ddl, node.owner());
         for (ObjectAddress address : lockOwnedBy(ddl, resolve(ddl, node.users()))) {
             setOwner(ddl, address, owner);
         }
@@ -62,17 +71,21 @@ public final class OwnerCommands {
 
     public static void drop(DdlContext ddl, DropOwned node) {
         List<Long> users = resolve(ddl, node.users());
-        ddl.drop(lockOwnedBy(ddl, users), node.behavior() == DropBehavior.CASCADE);
+        ddl.drop(
+                lockOwnedBy(ddl, users).stream()
+                        .filter(address -> address.kind() != ObjectKind.DATABASE)
+                        .toList(),
+                node.behavior() == DropBehavior.CASCADE);
         for (long user : users) {
             for (ObjectAddress address : ddl.catalog().access().dependentsOf(user)) {
-                ddl.schema().access().update(address, acl -> acl.withoutGrantee(user));
+                ddl.schema().access().update(address, acl -> acl.owner() == user ? acl : acl.withoutGrantee(user));
             }
         }
     }
 
     private static List<Long> resolve(DdlContext ddl, List<Identifier> names) {
         return names.stream()
-                .map(name -> UserCommands.requireNotBuiltIn(UserCommands.actAs(ddl, name)))
+                .map(name -> UserCommands.requireNotBuiltIn(UserCommands.inherited(ddl, name)))
                 .distinct()
                 .toList();
     }

@@ -1,19 +1,26 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.AlterUser;
+import org.tarndb.parser.ast.statement.ChangeMembership;
 import org.tarndb.parser.ast.statement.CreateUser;
+import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.DropUser;
 import org.tarndb.parser.ast.statement.UserOptions;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.schema.AccessEditor;
 
 /** CREATE USER, ALTER USER and DROP USER. */
 public final class UserCommands {
@@ -34,35 +41,91 @@ public final class UserCommands {
         return ddl.session().context().session().services().sessionUser().id();
     }
 
-    /** Resolves a user on whose behalf the statement acts. Only an administrator may name another user. */
-    static long actAs(DdlContext ddl, Identifier name) {
+    /** Resolves a user that is to own an object. The current user must be able to SET ROLE to it. */
+    public static long actAs(DdlContext ddl, Identifier name) {
         long id = resolve(ddl, name);
-        Authorizer user = ddl.session().authorizer();
-        if (id != user.userId()) {
-            user.requireAdministrator("act for role \"" + name + "\"");
+        if (!ddl.session().authorizer().canSet(id)) {
+            throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "must be able to SET ROLE \"" + name + "\"");
         }
         return id;
     }
 
+    /** Resolves a user whose privileges the current user must have. */
+    static long inherited(DdlContext ddl, Identifier name) {
+        long id = resolve(ddl, name);
+        if (!ddl.session().authorizer().inherits(id)) {
+            throw new TarnException(
+                    ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied to act for role \"" + name + "\"");
+        }
+        return id;
+    }
+
+    public static void requireCreateRole(Authorizer user) {
+        if (!user.hasAttribute(UserDef::createsRoles)) {
+            throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied to manage roles")
+                    .withDetail("Only roles with the CREATEROLE attribute may do this.");
+        }
+    }
+
+    /** Requires the right to alter or drop a role. */
+    private static void requireManaged(DdlContext ddl, long id) {
+        Authorizer user = ddl.session().authorizer();
+        requireCreateRole(user);
+        if (!user.administers(id) || new Authorizer(user.catalog(), id).isAdministrator()) {
+            user.requireAdministrator("manage a superuser, or a role without having its ADMIN option");
+        }
+    }
+
+    /** Requires the attributes that a statement grants or removes. */
+    private static void requireAttributes(Authorizer user, boolean superuser, boolean createDb) {
+        if (superuser || (createDb && !user.hasAttribute(UserDef::createsDatabases))) {
+            user.requireAdministrator("change an attribute that the current role lacks");
+        }
+    }
+
     public static void create(DdlContext ddl, CreateUser node) {
-        ddl.schema()
-                .access()
-                .createUser(id -> apply(ddl, new UserDef(id, "", false, false, null), node.name(), node.options()));
+        Authorizer user = ddl.session().authorizer();
+        UserOptions options = node.options();
+        requireAttributes(user, Boolean.TRUE.equals(options.superuser()), Boolean.TRUE.equals(options.createDb()));
+        AccessEditor access = ddl.schema().access();
+        long role = access.createUser(
+                id -> apply(ddl, new UserDef(id, "", false, false, null, false, false, false), node.name(), options));
+        if (!user.isAdministrator()) {
+            Membership creator = new Membership(role, user.userId(), UserDef.BUILT_IN.id(), true, false, false);
+            access.updateMemberships(
+                    grants -> Stream.concat(grants.stream(), Stream.of(creator)).toList());
+        }
+        grant(ddl, node.inRoles(), List.of(node.name()), node);
+        grant(ddl, List.of(node.name()), node.members(), node);
+    }
+
+    private static void grant(DdlContext ddl, List<Identifier> roles, List<Identifier> members, CreateUser node) {
+        if (!roles.isEmpty() && !members.isEmpty()) {
+            new MembershipExecutor(
+                            ddl,
+                            new ChangeMembership(
+                                    false, roles, members, Map.of(), null, DropBehavior.RESTRICT, node.position()))
+                    .run();
+        }
     }
 
     public static void alter(DdlContext ddl, AlterUser node) {
-        long id = actAs(ddl, node.name());
+        long id = resolve(ddl, node.name());
         UserOptions options = node.options();
-        if (node.newName() != null || options.superuser() != null || options.login() != null) {
-            ddl.session().authorizer().requireAdministrator("alter role attributes");
-        }
-        if (node.newName() != null && isCurrent(ddl, id)) {
-            throw StatementErrors.unsupported("renaming the current user", node);
-        }
-        if (id == UserDef.BUILT_IN.id() && (node.newName() != null || Boolean.FALSE.equals(options.superuser()))) {
-            throw StatementErrors.unsupported("renaming or demoting the built-in administrator", node);
-        }
-        ddl.schema().access().alterUser(id, user -> apply(ddl, user, node.newName(), options));
+        // The checks run under the lock, because the role may be about to become a superuser.
+        ddl.schema().access().alterUser(id, user -> {
+            if (id != ddl.session().authorizer().userId() || node.newName() != null || options.changesAttributes()) {
+                requireManaged(ddl, id);
+                requireAttributes(ddl.session().authorizer(), options.superuser() != null, options.createDb() != null);
+            }
+            if (node.newName() != null && isCurrent(ddl, id)) {
+                throw StatementErrors.unsupported("renaming the current user", node);
+            }
+            if (user.isBuiltIn() && (node.newName() != null || Boolean.FALSE.equals(options.superuser()))) {
+                throw StatementErrors.unsupported("renaming or demoting the built-in administrator", node);
+            }
+            return apply(ddl, user, node.newName(), options);
+        });
     }
 
     private static UserDef apply(DdlContext ddl, UserDef user, @Nullable Identifier name, UserOptions options) {
@@ -74,7 +137,10 @@ public final class UserCommands {
                 name == null ? user.name() : name.text(),
                 Objects.requireNonNullElse(options.superuser(), user.administrator()),
                 Objects.requireNonNullElse(options.login(), user.canLogIn()),
-                options.password() == null ? user.verifier() : verifier(ddl, options.password()));
+                options.password() == null ? user.verifier() : verifier(ddl, options.password()),
+                Objects.requireNonNullElse(options.createDb(), user.createsDatabases()),
+                Objects.requireNonNullElse(options.createRole(), user.createsRoles()),
+                options.inherit() == null ? user.noInherit() : !options.inherit());
     }
 
     /** Returns the verifier to store. A dump or a client such as psql supplies the verifier instead of the password. */
@@ -105,6 +171,7 @@ public final class UserCommands {
                 if (isCurrent(ddl, id)) {
                     throw new TarnException(ErrorCode.OBJECT_IN_USE, "current user cannot be dropped");
                 }
+                requireManaged(ddl, id);
                 ddl.schema().access().dropUser(requireNotBuiltIn(id));
             }
         }

@@ -111,9 +111,7 @@ final class ConnectionFunctions implements FunctionLibrary {
         SessionServices services = SystemFunctions.services(a);
         for (ClientConnection connection : services.connections()) {
             if (connection.processId() == (Long) a.value(0)) {
-                if (connection.userId() != services.authorizer().userId()) {
-                    services.authorizer().requireAdministrator("signal the connections of other users");
-                }
+                connection.requireSignalableBy(services.authorizer());
                 action.accept(connection);
                 a.context().cancellation().throwIfCancelled();
                 return true;

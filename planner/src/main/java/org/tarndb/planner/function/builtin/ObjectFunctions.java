@@ -27,11 +27,14 @@ import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.SharedCatalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.catalog.UserDef;
@@ -347,15 +350,11 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_total_relation_size(regclass) -> bigint",
                 "Estimated bytes of a table and its indexes.",
                 a -> relation(a, 0).map(table -> size(a, table) + indexesSize(a, table)));
-        d.scalar(
-                        "pg_database_size(T) -> bigint for text, oid",
-                        "Estimated bytes of all tables and indexes.",
-                        a -> objects(a)
-                                .all()
-                                .relations()
-                                .mapToLong(relation -> size(a, relation))
-                                .sum())
-                .stable();
+        lookup(
+                d,
+                "pg_database_size(T) -> bigint for text, oid",
+                "Estimated bytes of all tables and indexes.",
+                a -> database(a, a.value(0)).map(database -> size(a, database)));
     }
 
     /** Declares the functions on kinds of objects that a Tarn database never contains. */
@@ -450,10 +449,34 @@ final class ObjectFunctions implements FunctionLibrary {
                 .sum();
     }
 
-    /** Extrapolates the committed size from the first entries. A primary key takes no space besides its table. */
+    /** Finds a database by its OID, or by a name that must exist. */
+    static Optional<DatabaseDef> database(Arguments a, Object nameOrOid) {
+        SharedCatalog shared = objects(a).catalog().access().shared();
+        return Optional.ofNullable(
+                nameOrOid instanceof Long oid
+                        ? shared.databases().get(oid)
+                        : shared.requireDatabase((String) nameOrOid));
+    }
+
+    private static long size(Arguments a, DatabaseDef database) {
+        SystemFunctions.services(a).authorizer().require(database.address(), Privilege.CONNECT);
+        SessionCatalog session = SystemFunctions.services(a).catalog();
+        return session.measure(
+                database,
+                data -> session.describe(data.catalog())
+                        .all()
+                        .relations()
+                        .mapToLong(relation -> size(a, data, relation))
+                        .sum());
+    }
+
     private static long size(Arguments a, PgRelation relation) {
+        return size(a, SystemFunctions.services(a).catalog().confirmed(), relation);
+    }
+
+    /** Extrapolates the committed size from the first entries. A primary key takes no space besides its table. */
+    private static long size(Arguments a, ReadView data, PgRelation relation) {
         a.checkCancelled();
-        ReadView data = SystemFunctions.services(a).catalog().confirmed();
         TableDef table = relation.object() == null
                 ? null
                 : data.catalog().table(relation.object().id());

@@ -5,9 +5,7 @@ import static org.tarndb.planner.function.builtin.ObjectFunctions.objects;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,12 +13,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgNames;
-import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.storage.catalog.Authorizer;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
@@ -71,10 +67,9 @@ final class PrivilegeFunctions implements FunctionLibrary {
         lookup(
                 d,
                 signatures("has_database_privilege", "text, oid"),
-                "The same for the database.",
-                a -> Optional.of(object(a))
-                        .filter(Set.<Object>of(Catalog.SQL_NAME, PgObjects.DATABASE_OID)::contains)
-                        .map(database -> has(a, ObjectKind.DATABASE, ObjectAddress.DATABASE)));
+                "The same for a database.",
+                a -> ObjectFunctions.database(a, object(a))
+                        .map(database -> has(a, ObjectKind.DATABASE, database.address())));
         lookup(
                 d,
                 signatures("has_function_privilege", "text, oid"),
@@ -100,8 +95,8 @@ final class PrivilegeFunctions implements FunctionLibrary {
         d.scalar(signatures("has_type_privilege", "text, oid"), "True: every user may use types.", a -> true);
         d.scalar(
                         signatures("pg_has_role", "text, oid"),
-                        "Whether a user is the role itself or an administrator.",
-                        a -> user(a).isAdministrator() || Objects.equals(userId(a, object(a)), user(a).userId()))
+                        "Whether a user has MEMBER, USAGE, SET or the ADMIN option of a role.",
+                        PrivilegeFunctions::hasRole)
                 .stable();
     }
 
@@ -195,6 +190,34 @@ final class PrivilegeFunctions implements FunctionLibrary {
         return user == null ? null : user.id();
     }
 
+    private static boolean hasRole(Arguments a) {
+        Authorizer user = user(a);
+        Long found = userId(a, object(a));
+        if (found == null && object(a) instanceof String) {
+            throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "role", object(a));
+        }
+        long role = found == null ? UserDef.PUBLIC_ID : found;
+        boolean result = false;
+        for (String item : TextFunctions.lower(a.text(a.count() - 1)).split(",", -1)) {
+            result |= switch (item.strip().replaceFirst("^(member|usage|set) with (admin|grant) option$", "*")) {
+                case "member" ->
+                    user.isAdministrator()
+                            || user.catalog()
+                                    .access()
+                                    .shared()
+                                    .rolesOf(user.userId(), grant -> true)
+                                    .contains(role);
+                case "usage" -> user.inherits(role);
+                case "set" -> user.canSet(role);
+                case "*" -> user.administers(role);
+                default ->
+                    throw new TarnException(
+                            ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized privilege type: \"" + item.strip() + "\"");
+            };
+        }
+        return result;
+    }
+
     private static Optional<String> schema(Arguments a) {
         if (object(a) instanceof Long oid) {
             return Optional.ofNullable(objects(a).schema(oid));
@@ -247,7 +270,10 @@ final class PrivilegeFunctions implements FunctionLibrary {
 
     private static boolean has(Authorizer user, ObjectAddress object, Privilege privilege, boolean grantOption) {
         if (grantOption) {
-            return user.isAdministrator() || user.catalog().access().acl(object).canGrant(user.userId(), privilege);
+            return user.isAdministrator()
+                    || user.inheritedRoles().stream()
+                            .anyMatch(
+                                    role -> user.catalog().access().acl(object).canGrant(role, privilege));
         }
         return object.kind() == ObjectKind.SCHEMA
                 ? user.hasOnSchema(object.name(), privilege)

@@ -1,0 +1,259 @@
+package org.tarndb.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.tarndb.server.TestServer.assertState;
+import static org.tarndb.server.TestServer.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.storage.testkit.PostgresServer;
+
+/** Tests of servers with several databases. */
+class DatabasesTest {
+    private static final String NAMES = "SELECT datname FROM pg_database WHERE oid > 5 ORDER BY 1";
+
+    @TempDir
+    Path directory;
+
+    private interface Connector {
+        Connection connect(String database, String user) throws SQLException;
+
+        /** Runs statements in a new session of the administrator, and returns the last result. */
+        default String in(String database, String... statements) throws SQLException {
+            try (Connection connection = connect(database, "tarn")) {
+                String result = "";
+                for (String sql : statements) {
+                    result = run(connection, sql);
+                }
+                return result;
+            }
+        }
+    }
+
+    private static Connector overNetwork(String port) {
+        return (database, user) -> DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:" + port + "/" + database, user, TestServer.PASSWORD);
+    }
+
+    private static Connector inProcess(Object address) {
+        return (database, user) -> DriverManager.getConnection(
+                InProcessSocketFactory.url(address.toString()).replaceFirst("/tarn\\?", "/" + database + "?"),
+                user,
+                "");
+    }
+
+    @Test
+    void behavesLikePostgres() throws SQLException {
+        try (TestServer server = new TestServer()) {
+            scenario(overNetwork("" + server.port));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void behavesLikePostgresInProcessAndOnDisk() throws SQLException {
+        try (Connection keeper = DriverManager.getConnection("jdbc:tarn:" + directory)) {
+            scenario(inProcess(directory));
+        }
+    }
+
+    @Test
+    @Tag("interop")
+    void postgresIsTheControl() throws SQLException {
+        scenario((database, user) -> DriverManager.getConnection(
+                PostgresServer.url().replaceFirst("(\\d)/.*", "$1/" + database),
+                user.equals("tarn") ? "postgres" : user,
+                ""));
+    }
+
+    private static void scenario(Connector server) throws SQLException {
+        try (Connection admin = server.connect("postgres", "tarn")) {
+            run(admin, "CREATE USER d_owner PASSWORD '" + TestServer.PASSWORD + "'");
+            run(
+                    admin,
+                    "CREATE DATABASE d_app WITH OWNER = d_owner ENCODING 'utf8' TEMPLATE template0 CONNECTION LIMIT 1");
+            run(admin, "ALTER DATABASE d_app SET search_path TO extra, public");
+            assertState("42P04", () -> run(admin, "CREATE DATABASE d_app"));
+            assertState("3D000", () -> run(admin, "CREATE DATABASE d_x TEMPLATE d_none"));
+            assertState("42704", () -> run(admin, "CREATE DATABASE d_x OWNER d_none"));
+            assertState("42601", () -> run(admin, "CREATE DATABASE d_x color red"));
+            assertState("25001", () -> run(admin, "DO 'BEGIN CREATE DATABASE d_x; END'"));
+            assertState("25001", () -> server.in("postgres", "BEGIN", "DROP DATABASE d_app"));
+            assertState("55006", () -> run(admin, "DROP DATABASE postgres"));
+            assertState("42809", () -> run(admin, "DROP DATABASE template1"));
+            assertState("3D000", () -> run(admin, "DROP DATABASE d_none"));
+            assertState("55000", () -> server.in("template0"));
+            assertState("3D000", () -> server.in("d_none"));
+            run(admin, "DROP DATABASE IF EXISTS d_none");
+
+            try (Connection owner = server.connect("d_app", "d_owner")) {
+                assertState("53300", () -> server.connect("d_app", "d_owner"));
+                assertState("42501", () -> run(owner, "CREATE DATABASE d_x"));
+                run(owner, "CREATE TABLE t (id serial PRIMARY KEY); INSERT INTO t DEFAULT VALUES");
+                assertEquals(
+                        "d_app,extra, public,1,d_app,t",
+                        run(
+                                owner,
+                                "SELECT current_database(), current_setting('search_path'), id, table_catalog,"
+                                        + " 'd_app.public.t'::regclass FROM d_app.public.t, information_schema.tables WHERE table_name = 't'"));
+                assertEquals(
+                        "d_app",
+                        run(
+                                admin,
+                                "SELECT datname FROM pg_stat_activity WHERE usename = 'd_owner' AND datid = (SELECT oid FROM pg_database WHERE datname = 'd_app') LIMIT 1"));
+            }
+            assertState("42P01", () -> run(admin, "TABLE t"));
+            run(admin, "CREATE DATABASE d_copy TEMPLATE d_app");
+            assertEquals("2", server.in("d_copy", "INSERT INTO t DEFAULT VALUES RETURNING id"));
+            assertEquals("1", server.in("d_app", "TABLE t"));
+            assertEquals(
+                    "t,f",
+                    run(
+                            admin,
+                            "SELECT pg_database_size('d_copy') > 0, has_database_privilege('d_owner', 'd_copy', 'create')"));
+
+            // Roles are shared, and change with the transaction of any database.
+            try (Connection copy = server.connect("d_copy", "tarn")) {
+                String count = "SELECT count(*) FROM pg_roles WHERE rolname = 'd_user'";
+                run(copy, "BEGIN; CREATE USER d_user; ROLLBACK");
+                run(
+                        copy,
+                        "BEGIN; CREATE USER d_user PASSWORD '" + TestServer.PASSWORD
+                                + "'; GRANT SELECT ON t TO d_user");
+                assertEquals("0", run(admin, count));
+                assertState("55P03", () -> server.in("d_app", "SET lock_timeout = 1", "CREATE USER d_user"));
+                run(copy, "COMMIT");
+                assertEquals("1", run(admin, count));
+                assertState("2BP01", () -> run(admin, "DROP USER d_user"));
+                run(admin, "REVOKE CONNECT ON DATABASE d_copy FROM PUBLIC");
+                assertState("42501", () -> server.connect("d_copy", "d_user"));
+                server.connect("d_app", "d_user").close();
+                run(copy, "DROP OWNED BY d_user");
+                run(copy, "BEGIN; GRANT INSERT ON t TO d_user");
+                assertState("55P03", () -> server.in("d_app", "SET lock_timeout = 1", "DROP USER d_user"));
+                run(admin, "DROP DATABASE d_copy WITH (FORCE)");
+                assertFalse(copy.isValid(10));
+            }
+            run(admin, "DROP USER d_user");
+            run(admin, "ALTER DATABASE d_app RENAME TO d_new");
+            assertEquals("d_new", server.in("d_new", "SELECT current_catalog FROM t"));
+            server.in("d_new", "BEGIN", "REASSIGN OWNED BY d_owner TO CURRENT_USER", "DROP USER d_owner", "COMMIT");
+            assertEquals("10", run(admin, "SELECT datdba FROM pg_database WHERE datname = 'd_new'"));
+            run(admin, "DROP DATABASE d_new");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void rejectsDatabaseInUseAndOtherLocales() throws SQLException {
+        try (TestServer server = new TestServer()) {
+            server.run("CREATE DATABASE app");
+            try (Connection client = overNetwork("" + server.port).connect("app", "tarn")) {
+                assertState("55006", () -> server.run("DROP DATABASE app"));
+                for (String sql : List.of(
+                        "CREATE DATABASE x ENCODING 'LATIN1'",
+                        "CREATE DATABASE x LC_COLLATE 'en_US.UTF-8'",
+                        "DROP DATABASE tarn")) {
+                    assertState("0A000", () -> run(client, sql));
+                }
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void copiesSurviveTheirTemplateAndRestarts() throws Exception {
+        Connector server = inProcess(directory); // Each call opens and closes all databases.
+        server.in("template1", "CREATE TABLE t (id int PRIMARY KEY, v text)", "CREATE INDEX ON t (v)");
+        server.in("postgres", "CREATE DATABASE a");
+        server.in(
+                "a",
+                "INSERT INTO t SELECT i, md5(i::text) FROM generate_series(1, 20000) i",
+                "CHECKPOINT",
+                "INSERT INTO t SELECT i, repeat(md5(i::text), 1 + i % 2 * 200) FROM generate_series(-500, 0) i",
+                "CREATE TEMP TABLE scratch AS SELECT 1 AS n",
+                "CREATE DATABASE b TEMPLATE a",
+                "DELETE FROM t",
+                "VACUUM FULL");
+        server.in("b", "CREATE USER u", "DROP DATABASE a");
+        assertEquals("20501,1", server.in("b", "SELECT count(*), count(*) FILTER (WHERE v = md5('7')) FROM t"));
+        assertFalse(server.in("b", "CHECK TABLE t").isEmpty());
+        assertEquals("b,tarn", server.in("tarn", NAMES));
+        assertEquals(3, list(directory.resolve("databases")).size());
+    }
+
+    @Test
+    @Tag("slow")
+    void restoresEachDatabaseFromItsOwnBackup() throws Exception {
+        Connector server = inProcess(directory.resolve("old") + ";allowed_locations=" + directory);
+        server.in("tarn", "CREATE USER u", "CREATE DATABASE a OWNER u", "CREATE DATABASE b");
+        String oid = server.in(
+                "a",
+                "CREATE TABLE t AS SELECT 7 AS n",
+                "BACKUP TO '" + directory + "/a'",
+                "SELECT oid FROM pg_database WHERE datname = 'a'");
+        server.in(
+                "tarn",
+                "BACKUP TO '" + directory + "/main'",
+                "RESTORE FROM '" + directory + "/main' TO '" + directory + "/new'",
+                "RESTORE FROM '" + directory + "/a' TO '" + directory + "/new/databases/" + oid + "'",
+                "RESTORE FROM '" + directory + "/a' TO '" + directory + "/alone'");
+        Connector restored = inProcess(directory.resolve("new"));
+        assertEquals("a,7", restored.in("a", "SELECT current_database(), n FROM t"));
+        assertState("08001", () -> restored.in("b"));
+        assertEquals("a,tarn", restored.in("tarn", "DROP DATABASE b", NAMES));
+        assertEquals("tarn", inProcess(directory.resolve("alone")).in("tarn", "TABLE t", NAMES));
+    }
+
+    @Test
+    @Tag("slow")
+    void concurrentClientsCreateAndDropDatabasesAndRoles() throws Exception {
+        ExecutorService pool = Executors.newFixedThreadPool(4);
+        try (TestServer test = new TestServer(directory + ";listen=0")) {
+            Connector server = overNetwork("" + test.port);
+            List<Callable<String>> clients = new ArrayList<>();
+            for (String name : List.of("a", "b", "c", "d")) {
+                clients.add(() -> {
+                    for (int i = 0; i < 4; i++) {
+                        server.in("postgres", "CREATE DATABASE " + name);
+                        server.in(
+                                name,
+                                "CREATE ROLE " + name + i,
+                                "CREATE TABLE t (n int)",
+                                "GRANT ALL ON t TO " + name + i);
+                        server.in("postgres", "DROP DATABASE " + name, i == 0 ? "SELECT 1" : "DROP ROLE " + name + i);
+                    }
+                    return name;
+                });
+            }
+            for (Future<String> client : pool.invokeAll(clients)) {
+                client.get();
+            }
+            assertEquals("a0,b0,c0,d0,tarn", test.run("SELECT rolname FROM pg_roles ORDER BY 1"));
+            assertEquals("5", test.run("SELECT count(DISTINCT oid) FROM pg_roles"));
+        } finally {
+            pool.shutdownNow();
+        }
+    }
+
+    private static List<Path> list(Path path) throws IOException {
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.toList();
+        }
+    }
+}

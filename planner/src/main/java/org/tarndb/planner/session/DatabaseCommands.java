@@ -1,0 +1,250 @@
+package org.tarndb.planner.session;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.statement.DatabaseStatement.AlterDatabase;
+import org.tarndb.parser.ast.statement.DatabaseStatement.CreateDatabase;
+import org.tarndb.parser.ast.statement.DatabaseStatement.DropDatabase;
+import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.planner.analyzer.SettingValues;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.command.ddl.DdlContext;
+import org.tarndb.planner.command.ddl.UserCommands;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.schema.AccessEditor;
+
+/** CREATE, ALTER and DROP DATABASE. */
+final class DatabaseCommands {
+    /** How long a statement waits for connections that are about to close. */
+    private static final long DISCONNECT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** The options of CREATE DATABASE that are the same for all databases, with patterns of their accepted values. */
+    private static final Map<String, String> FIXED_OPTIONS = Map.of(
+            "encoding", "utf.?8|unicode|6",
+            "locale_provider", "builtin",
+            "builtin_locale", "C\\.utf-?8",
+            "locale", "C\\.utf-?8",
+            "lc_collate", "C|POSIX|C\\.utf-?8",
+            "lc_ctype", "C|POSIX|C\\.utf-?8",
+            "tablespace", "pg_default",
+            "strategy", "wal_log|file_copy");
+
+    private final CommandSession control;
+    private final DefaultSession session;
+    private final DatabaseServer server;
+
+    DatabaseCommands(SessionControl control) {
+        this.control = (CommandSession) control;
+        this.session = CommandSession.sessionOf(control);
+        this.server = session.engine().server();
+    }
+
+    void create(CreateDatabase node) {
+        server.databases.requireStandalone();
+        Map<String, String> options = new HashMap<>(node.options());
+        String owner = options.remove("owner");
+        String templateName = Objects.requireNonNullElse(options.remove("template"), "template1");
+        if (options.containsKey("builtin_locale")) {
+            options.remove("locale", "C"); // It then stands only for LC_COLLATE and LC_CTYPE.
+        }
+        options.entrySet().removeIf(option -> isFixed(option.getKey(), option.getValue()));
+        changeFiles("CREATE DATABASE", (scope, pending) -> {
+            requireCreateDb("create database");
+            long ownerId = owner == null
+                    ? user().userId()
+                    : UserCommands.actAs(new DdlContext(control, scope), new Identifier(owner, true, node.position()));
+            AccessEditor access = scope.schema().access();
+            DatabaseDef template = access.lockDatabase(templateName, LockMode.SHARE);
+            if (template == null) {
+                throw new TarnException(
+                        ErrorCode.UNDEFINED_DATABASE, "template database \"" + templateName + "\" does not exist");
+            }
+            if (!template.isTemplate() && !user().owns(template.address())) {
+                throw new TarnException(
+                        ErrorCode.INSUFFICIENT_PRIVILEGE,
+                        "permission denied to copy database \"" + templateName + "\"");
+            }
+            DatabaseDef created = access.createDatabase(oid -> {
+                DatabaseDef plain = DatabaseDef.of(oid, node.name().text());
+                return withOptions(plain.withAcl(plain.acl().withOwner(ownerId)), options);
+            });
+            awaitUnused(template, "source database");
+            pending.accept(created.oid());
+            server.databases.copy(template, created.oid(), control.cancellation());
+        });
+    }
+
+    private static boolean isFixed(String option, String value) {
+        String accepted = FIXED_OPTIONS.get(option);
+        if (accepted == null
+                ? option.matches("icu_locale|icu_rules|collation_version|oid")
+                : !value.matches("(?i)" + accepted)) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            option.toUpperCase(Locale.ROOT) + " \"" + value + "\" is not supported")
+                    .withDetail(
+                            "All databases have the encoding UTF8, the built-in locale C.UTF-8 and the default tablespace.");
+        }
+        return accepted != null;
+    }
+
+    private static DatabaseDef withOptions(DatabaseDef database, Map<String, String> options) {
+        boolean template = database.isTemplate();
+        boolean connections = database.allowsConnections();
+        int limit = database.connectionLimit();
+        for (Map.Entry<String, String> option : options.entrySet()) {
+            String value = option.getValue();
+            switch (option.getKey()) {
+                case "is_template" -> template = SettingValues.parseBoolean(option.getKey(), value);
+                case "allow_connections" -> connections = SettingValues.parseBoolean(option.getKey(), value);
+                case "connection_limit" -> {
+                    if (!value.matches("-1|\\d{1,9}")) {
+                        throw new TarnException(
+                                ErrorCode.INVALID_PARAMETER_VALUE, "invalid connection limit: " + value);
+                    }
+                    limit = Integer.parseInt(value);
+                }
+                default ->
+                    throw new TarnException(
+                            ErrorCode.SYNTAX_ERROR, "option \"" + option.getKey() + "\" not recognized");
+            }
+        }
+        return database.withOptions(template, connections, limit);
+    }
+
+    void alter(AlterDatabase node) {
+        control.write(scope -> scope.schema().access().alterDatabase(node.name().text(), database -> {
+            user().requireOwner(database.address());
+            if (node.newName() != null) {
+                requireCreateDb("rename database");
+                if (isCurrent(database) || database.isMain()) {
+                    throw StatementErrors.unsupported("renaming the current or the main database", node);
+                }
+                awaitUnused(database, "database");
+                return database.withName(node.newName().text());
+            }
+            if (node.owner() != null) {
+                long owner = UserCommands.actAs(new DdlContext(control, scope), node.owner());
+                if (owner != database.acl().owner()) {
+                    requireCreateDb("change owner of database");
+                }
+                return database.withAcl(database.acl().withOwner(owner));
+            }
+            DatabaseDef changed = node.setting() == null
+                    ? withOptions(database, node.options())
+                    : withSetting(database, node.setting());
+            if (isCurrent(database) && database.allowsConnections() && !changed.allowsConnections()) {
+                throw new TarnException(
+                        ErrorCode.INVALID_PARAMETER_VALUE, "cannot disallow connections for current database");
+            }
+            return changed;
+        }));
+    }
+
+    private DatabaseDef withSetting(DatabaseDef database, SetVariable setting) {
+        String name = setting.name().toString().toLowerCase(Locale.ROOT);
+        String value = setting.values().isEmpty() ? null : SettingValues.ofList(name, setting.values());
+        SortedMap<String, String> settings = new TreeMap<>(database.settings());
+        if (value == null) {
+            settings.keySet().removeIf(key -> name.equals("all") || key.equals(name));
+        } else {
+            session.settings().checkDefault(name, value);
+            settings.put(name, value);
+        }
+        return database.withSettings(settings);
+    }
+
+    void drop(DropDatabase node) {
+        String name = node.name().text();
+        changeFiles("DROP DATABASE", (scope, pending) -> {
+            AccessEditor access = scope.schema().access();
+            if (access.lockDatabase(name, LockMode.EXCLUSIVE) == null && node.ifExists()) {
+                session.services().notice("database \"" + name + "\" does not exist, skipping");
+                return;
+            }
+            DatabaseDef database = user().catalog().access().shared().requireDatabase(name);
+            user().requireOwner(database.address());
+            if (database.isTemplate()) {
+                throw new TarnException(ErrorCode.WRONG_OBJECT_TYPE, "cannot drop a template database");
+            }
+            if (isCurrent(database)) {
+                throw new TarnException(ErrorCode.OBJECT_IN_USE, "cannot drop the currently open database");
+            }
+            if (database.isMain()) {
+                throw StatementErrors.unsupported("dropping the main database", node);
+            }
+            if (node.force()) {
+                List<ClientConnection> connections = server.connectionsTo(database);
+                connections.forEach(connection -> connection.requireSignalableBy(user()));
+                connections.forEach(connection -> connection.terminate(new TarnException(
+                        ErrorCode.ADMIN_SHUTDOWN, "terminating connection due to administrator command")));
+            }
+            awaitUnused(database, "database");
+            pending.accept(database.oid());
+            server.databases.markPending(database.oid());
+            access.dropDatabase(database);
+        });
+    }
+
+    /** Runs and commits a body, and then makes the files of the databases that it has named match the outcome. */
+    private void changeFiles(String statement, BiConsumer<StatementScope, LongConsumer> body) {
+        List<Long> pending = new ArrayList<>();
+        try {
+            control.writeAlone(statement, scope -> body.accept(scope, pending::add));
+        } finally {
+            pending.forEach(server::settle);
+        }
+    }
+
+    /** Waits until no other client is connected to a database. Throws OBJECT_IN_USE after a short time. */
+    private void awaitUnused(DatabaseDef database, String label) {
+        Env env = control.database().env();
+        long startNanos = env.clock().nanoTime();
+        while (server.connectionsTo(database).stream()
+                .anyMatch(connection -> connection.processId() != session.processId())) {
+            control.cancellation().throwIfCancelled();
+            if (env.clock().nanoTime() - startNanos > DISCONNECT_NANOS) {
+                throw new TarnException(
+                        ErrorCode.OBJECT_IN_USE,
+                        label + " \"" + database.name() + "\" is being accessed by other users");
+            }
+            env.waits().awaitUninterruptibly(new Signal(), env.clock().deadlineAfter(POLL_NANOS));
+        }
+    }
+
+    private boolean isCurrent(DatabaseDef database) {
+        return database.oid() == session.definition().oid();
+    }
+
+    private Authorizer user() {
+        return control.authorizer();
+    }
+
+    private void requireCreateDb(String action) {
+        if (!user().hasAttribute(UserDef::createsDatabases)) {
+            throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied to " + action);
+        }
+    }
+}

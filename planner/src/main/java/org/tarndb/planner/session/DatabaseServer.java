@@ -1,0 +1,95 @@
+package org.tarndb.planner.session;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.SharedCatalog;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.Databases;
+
+/** The engines of a server's databases, and the state that they share. An embedded database has one too. Thread-safe. */
+final class DatabaseServer {
+    final Databases databases;
+    final RetainedMemory retainedMemory =
+            new RetainedMemory(Runtime.getRuntime().maxMemory() / 4);
+    final Map<Integer, ClientConnection> connections = new ConcurrentHashMap<>();
+    final AtomicInteger lastProcessId = new AtomicInteger();
+    final Runnable shutdown;
+
+    /** The read-only configuration parameters that describe the network server, if there is one. */
+    volatile Map<String, String> parameters = Map.of();
+
+    private final SqlEngine main;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<Long, SqlEngine> others = new HashMap<>();
+
+    DatabaseServer(SqlEngine main, Database database, Runnable shutdown) {
+        this.main = main;
+        this.databases = new Databases(database);
+        this.shutdown = shutdown;
+    }
+
+    private SharedCatalog shared() {
+        return main.database().confirmedVersion().catalog().access().shared();
+    }
+
+    /** Returns the engine for a client that requests a database. The empty name stands for the main database. */
+    SqlEngine engine(String name) {
+        DatabaseDef definition =
+                shared().requireDatabase(name.isEmpty() ? Catalog.SQL_NAME : Identifier.truncate(name));
+        if (!definition.allowsConnections()) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_NOT_IN_STATE,
+                    "database \"" + definition.name() + "\" is not currently accepting connections");
+        }
+        lock.lock();
+        try {
+            Database database = databases.get(definition);
+            return definition.isMain()
+                    ? main
+                    : others.computeIfAbsent(definition.oid(), oid -> new SqlEngine(database, this));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    List<ClientConnection> connectionsTo(DatabaseDef database) {
+        return connections.values().stream()
+                .filter(connection -> connection.database().oid() == database.oid())
+                .toList();
+    }
+
+    /** See {@link Databases#settle}. Ends the sessions that connected while the database was being dropped. */
+    void settle(long oid) {
+        lock.lock();
+        try {
+            if (!shared().databases().containsKey(oid) && others.containsKey(oid)) {
+                others.remove(oid).close();
+            }
+            databases.settle(oid);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Closes all databases but the main one. */
+    void close() {
+        lock.lock();
+        try {
+            others.values().forEach(SqlEngine::close);
+            others.clear();
+            databases.close();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

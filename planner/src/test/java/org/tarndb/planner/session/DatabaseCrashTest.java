@@ -1,0 +1,100 @@
+package org.tarndb.planner.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.planner.session.SequenceCrashTest.withDatabase;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
+
+/** Tests CREATE DATABASE, DROP DATABASE and shared roles on a file system that simulates power loss. */
+class DatabaseCrashTest {
+    private static final String STATE =
+            "SELECT string_agg(n, ' ' ORDER BY n) FROM (SELECT datname::text FROM pg_database WHERE oid > 16384"
+                    + " UNION SELECT rolname::text FROM pg_roles WHERE oid > 10) s (n)";
+
+    /** A statement, and the databases and roles that exist after it. */
+    private record Step(String database, String sql, String state) {}
+
+    private static final List<Step> STEPS = List.of(
+            new Step("postgres", "SELECT 1", "a"),
+            new Step("postgres", "CREATE DATABASE b TEMPLATE a", "a b"),
+            new Step("b", "CREATE USER u; GRANT SELECT ON t TO u", "a b u"),
+            new Step("b", "DROP DATABASE a", "b u"),
+            new Step("b", "SET transaction_durability = off; REVOKE SELECT ON t FROM u", "b u"),
+            new Step("tarn", "DROP USER u", "b"));
+
+    private static DatabaseServer recover(Client main) {
+        DatabaseServer server = main.session().engine().server();
+        assertEquals(
+                List.of(),
+                server.databases.recover().stream()
+                        .filter(text -> text.contains("unavailable"))
+                        .toList());
+        return server;
+    }
+
+    @Test
+    @Tag("slow")
+    void survivesPowerFailureAtAnyFileChange() {
+        SimulatedFileSystem initial = new SimulatedFileSystem();
+        withDatabase(initial, main -> {
+            main.run("CREATE DATABASE a");
+            Client a = new Client(main.session().engine().server().engine("a"));
+            a.run("CREATE TABLE t AS SELECT n FROM generate_series(1, 2000) n");
+            a.run("CHECKPOINT");
+            a.run("INSERT INTO t SELECT generate_series(1, 1000)");
+        });
+        AtomicInteger done = new AtomicInteger();
+        for (long cut = 0; done.get() < STEPS.size(); cut += 5 * Sweep.stride(3)) {
+            SimulatedFileSystem files = initial.kill();
+            String name = "power cut at change " + cut;
+            done.set(0);
+            files.cutPowerAt(cut);
+            try {
+                withDatabase(files, main -> {
+                    DatabaseServer server = main.session().engine().server();
+                    server.databases.recover();
+                    for (Step step : STEPS) {
+                        new Client(server.engine(step.database)).run(step.sql);
+                        done.incrementAndGet();
+                    }
+                });
+            } catch (TarnException e) {
+                assertNotEquals(ErrorCode.INTERNAL_ERROR, e.code(), name);
+                assertTrue(files.changes() >= cut, () -> name + ": " + e);
+            }
+            SimulatedFileSystem after = files.crash(cut);
+            withDatabase(after, main -> {
+                DatabaseServer server = recover(main);
+                String state = String.valueOf(main.value(STATE));
+                assertTrue(
+                        STEPS.subList(Math.max(0, done.get() - 1), Math.min(done.get() + 1, STEPS.size())).stream()
+                                .anyMatch(step -> step.state.equals(state)),
+                        name + ": " + state);
+                assertEquals(state, new Client(server.engine("postgres")).value(STATE), name);
+                List<String> databases =
+                        Stream.of("a", "b").filter(state::contains).toList();
+                for (String database : databases) {
+                    Client client = new Client(server.engine(database));
+                    assertEquals(state, client.value(STATE), name);
+                    assertEquals(3000L, client.value("SELECT count(n) FROM t"), name);
+                    client.rows("SELECT relacl FROM pg_class WHERE relname = 't'"); // Fails for an unknown grantee.
+                }
+                assertEquals(
+                        databases.size() + 1,
+                        after.list(Path.of("/db/databases")).size(),
+                        name);
+            });
+        }
+    }
+}

@@ -1,0 +1,259 @@
+package org.tarndb.txn.statement;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.SharedCatalog;
+import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockOwner;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The open databases of a server, each of which has a copy of the {@link SharedCatalog}. A transaction changes the copy
+ * in its own database, and its commit then updates the others. Thread-safe. See docs/internals/server.md.
+ */
+public final class DatabaseGroup {
+    private final TransactionContext main;
+
+    /** The databases other than the main one, by OID. Changed under the write lock. */
+    private final Map<Long, TransactionContext> others = new ConcurrentHashMap<>();
+
+    /** The privileges in the new databases that have not opened yet, by OID. */
+    private final Map<Long, AccessControl> expected = new ConcurrentHashMap<>();
+
+    /** The write lock is held while the copies differ. */
+    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+
+    private final AtomicLong lastId = new AtomicLong();
+
+    DatabaseGroup(TransactionContext main) {
+        this.main = main;
+    }
+
+    private static AccessControl accessOf(TransactionContext database) {
+        return database.pipeline.confirmed().catalog().access();
+    }
+
+    private SharedCatalog newest() {
+        SharedCatalog newest = accessOf(main).shared();
+        for (TransactionContext other : others.values()) {
+            SharedCatalog copy = accessOf(other).shared();
+            newest = copy.version() > newest.version() ? copy : newest;
+        }
+        return newest;
+    }
+
+    /**
+     * Adds a database that has just opened. Its copy is the newest one if a crash interrupted {@link #commit}.
+     *
+     * @throws TarnException OBJECT_NOT_IN_STATE if it was restored from a backup that refers to unknown users
+     */
+    public void add(DatabaseDef definition, TransactionContext database) {
+        holding(lock.writeLock(), () -> {
+            AccessControl access = accessOf(database);
+            SharedCatalog newest = newest();
+            if (access.database().oid() != definition.oid()) {
+                AccessControl adopted = access.asDatabase(definition).withShared(newest);
+                for (UserDef user : access.users()) {
+                    if (adopted.user(user.id()) == null
+                            && !adopted.dependentsOf(user.id()).isEmpty()) {
+                        throw new TarnException(
+                                ErrorCode.OBJECT_NOT_IN_STATE,
+                                "database \"" + definition.name() + "\" refers to role \"" + user
+                                        + "\", which does not exist");
+                    }
+                }
+                List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.BecomeDatabase(definition)));
+                changes.addAll(difference(access.asDatabase(definition).shared(), newest));
+                apply(database, changes, Durability.OFF);
+            }
+            database.group = this;
+            others.put(definition.oid(), database);
+            expected.remove(definition.oid());
+            synchronize();
+        });
+    }
+
+    /** Announces a copy of a template, which is added after CREATE DATABASE has committed. */
+    public void expect(long oid, AccessControl access) {
+        expected.put(oid, access);
+    }
+
+    /** Removes a database that is about to close, or that was only expected. */
+    public void remove(long oid) {
+        holding(lock.writeLock(), () -> others.remove(oid));
+        expected.remove(oid);
+    }
+
+    /** Runs the commit of a transaction that has changed the shared catalog, and then updates the other copies. */
+    public void commit(Runnable commit) {
+        Lock read = lock.readLock();
+        read.lock();
+        try {
+            if (others.isEmpty()) {
+                commit.run();
+                return;
+            }
+        } finally {
+            read.unlock();
+        }
+        holding(lock.writeLock(), () -> {
+            commit.run();
+            synchronize();
+        });
+    }
+
+    /** Waits for running commits, and throws unless the copy of a database is then up to date. */
+    public void refresh(TransactionContext database) {
+        if (!others.isEmpty()) {
+            holding(lock.writeLock(), () -> update(database, newest()));
+        }
+    }
+
+    private void synchronize() {
+        SharedCatalog newest = newest();
+        Stream.concat(Stream.of(main), others.values().stream()).forEach(database -> {
+            try {
+                update(database, newest);
+            } catch (TarnException e) {
+                // The commit has succeeded, and refresh() rejects the next use of this copy.
+                System.getLogger(DatabaseGroup.class.getName())
+                        .log(System.Logger.Level.WARNING, "Could not update the roles of a database", e);
+            }
+        });
+    }
+
+    private void update(TransactionContext database, SharedCatalog newest) {
+        AccessControl access = accessOf(database);
+        if (access.shared().version() < newest.version()
+                && newest.databases().containsKey(access.database().oid())) {
+            // Only the main copy must survive a crash, because the database that made the change may be dropped.
+            apply(database, difference(access.shared(), newest), database == main ? Durability.SYNC : Durability.OFF);
+        }
+    }
+
+    private static List<CatalogChange> difference(SharedCatalog from, SharedCatalog to) {
+        List<CatalogChange> changes = new ArrayList<>();
+        changedKeys(from.users(), to.users()).forEach(id -> {
+            UserDef user = to.users().get(id);
+            changes.add(user == null ? new CatalogChange.DropUser(id) : new CatalogChange.PutUser(user));
+        });
+        changedKeys(from.databases(), to.databases())
+                .forEach(oid -> changes.add(
+                        new CatalogChange.PutDatabase(oid, to.databases().get(oid))));
+        if (!from.memberships().equals(to.memberships())) {
+            changes.add(new CatalogChange.SetMemberships(to.memberships()));
+        }
+        changes.add(new CatalogChange.SetSharedVersion(to.version(), to.lastId()));
+        return changes;
+    }
+
+    private static <T> Stream<Long> changedKeys(Map<Long, T> from, Map<Long, T> to) {
+        return Stream.concat(from.keySet().stream(), to.keySet().stream())
+                .distinct()
+                .filter(key -> !Objects.equals(from.get(key), to.get(key)));
+    }
+
+    private static void apply(TransactionContext database, List<CatalogChange> changes, Durability durability) {
+        database.pipeline
+                .prepare(new Changes(changes, WriteSet.EMPTY, Map.of()), durability, null)
+                .awaitConfirmed(database.env.waits());
+    }
+
+    /**
+     * Extends a statement's lock on a user or a database to the whole server, by also taking it in the main database.
+     * The statement's copy of the shared catalog then includes the changes of all previous holders.
+     */
+    public void lock(RunningStatement statement, LockKey key, LockMode mode) {
+        TransactionState transaction = statement.transaction();
+        if (transaction.context() != main) {
+            if (transaction.serverLocks == null) {
+                transaction.serverLocks = new LockOwner(transaction.owner().id(), transaction.startNanos()) {
+                    @Override
+                    public String describe() {
+                        return "a transaction in another database";
+                    }
+                };
+            }
+            main.locks.acquire(
+                    transaction.serverLocks, key, mode, transaction.lockTimeoutNanos(), statement.cancellation());
+        }
+        refresh(transaction.context());
+    }
+
+    /** Releases the locks that a transaction holds in the main database. */
+    public void unlock(TransactionState transaction) {
+        if (transaction.serverLocks != null) {
+            main.locks.releaseAll(transaction.serverLocks);
+        }
+    }
+
+    /** Returns an object ID that no user or database of the server has had. */
+    public long nextId(RunningStatement statement) {
+        long floor = Math.max(
+                statement.transaction().context().nextObjectId(),
+                statement.catalog().access().shared().lastId() + 1);
+        return lastId.updateAndGet(last -> Math.max(last + 1, floor));
+    }
+
+    /** Returns the name of another database in which a user owns an object or has a privilege, or null. */
+    public @Nullable String findUse(RunningStatement statement, long userId) {
+        List<String> names = new ArrayList<>();
+        holding(lock.writeLock(), () -> {
+            AccessControl own = statement.catalog().access();
+            for (DatabaseDef definition : own.shared().databases().values()) {
+                AccessControl access = definition.oid() == own.database().oid() ? null : durableAccess(definition);
+                if (access != null
+                        && !access.asDatabase(definition)
+                                .withShared(own.shared())
+                                .dependentsOf(userId)
+                                .isEmpty()) {
+                    names.add(definition.name());
+                }
+            }
+        });
+        return names.isEmpty() ? null : names.get(0);
+    }
+
+    /** Returns the privileges in a database once a crash can no longer undo them, or null if the database is empty. */
+    private @Nullable AccessControl durableAccess(DatabaseDef definition) {
+        TransactionContext database = definition.isMain() ? main : others.get(definition.oid());
+        if (database != null) {
+            SharedCatalog copy = accessOf(database).shared();
+            apply(database, difference(copy, copy), Durability.SYNC);
+            return accessOf(database);
+        }
+        AccessControl access = expected.get(definition.oid());
+        if (access == null && !definition.isCreatedOnDemand()) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_NOT_IN_STATE,
+                    "cannot drop a role while database \"" + definition.name() + "\" is unavailable");
+        }
+        return access;
+    }
+
+    private static void holding(Lock held, Runnable action) {
+        held.lock();
+        try {
+            action.run();
+        } finally {
+            held.unlock();
+        }
+    }
+}
