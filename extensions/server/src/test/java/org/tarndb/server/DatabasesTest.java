@@ -2,6 +2,7 @@ package org.tarndb.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.TestServer.assertState;
 import static org.tarndb.server.TestServer.run;
 
@@ -248,6 +249,20 @@ class DatabasesTest {
             assertEquals("5", test.run("SELECT count(DISTINCT oid) FROM pg_roles"));
         } finally {
             pool.shutdownNow();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void databasesShareOneMemoryPool() throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection other = overNetwork("" + server.port).connect("postgres", "tarn")) {
+            String used = "SELECT transaction_bytes > 100000 FROM information_schema.tarn_database";
+            run(other, "CREATE TABLE t (v text)");
+            run(other, "BEGIN; INSERT INTO t SELECT repeat('x', 1000) FROM generate_series(1, 200)");
+            assertTrue(server.run(used).startsWith("t"));
+            run(other, "ROLLBACK");
+            assertTrue(server.run(used).startsWith("f"));
         }
     }
 
