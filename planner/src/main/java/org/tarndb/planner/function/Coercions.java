@@ -101,7 +101,7 @@ public final class Coercions {
                 || (from.isBitString() && to.isBitString())
                 || (from.isMacAddress() && to.isMacAddress())
                 || (from.isNamedOid() && to == TypeKind.BIGINT)
-                || (from.isInteger() && to == TypeKind.REGCONFIG)) {
+                || (from.isInteger() && (to == TypeKind.REGCONFIG || to == TypeKind.REGDICTIONARY))) {
             return Context.IMPLICIT;
         }
         for (List<TypeKind> order : PROMOTIONS) {

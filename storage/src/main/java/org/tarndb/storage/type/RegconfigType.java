@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The REGCONFIG type. Its values are the built-in text search configurations, so unlike an {@link OidAlias} it needs no
- * catalog and can be stored.
+ * The types REGCONFIG and REGDICTIONARY. Their values are the built-in text search configurations and dictionaries, so
+ * unlike an {@link OidAlias} they need no catalog and can be stored.
  */
 public final class RegconfigType extends SqlType {
     /** The configurations. Files store their OIDs, so a new language goes at the end. */
@@ -21,11 +22,28 @@ public final class RegconfigType extends SqlType {
             indonesian irish italian lithuanian nepali norwegian portuguese romanian russian serbian spanish swedish \
             tamil turkish yiddish""");
 
+    /** The dictionary that removes diacritics. It is found in any schema, because that of its extension can vary. */
+    public static final NamedOid UNACCENT = new NamedOid(13268, "unaccent");
+
+    private static final List<NamedOid> DICTIONARIES = Stream.concat(
+                    CONFIGURATIONS.stream().map(RegconfigType::dictionaryOf), Stream.of(UNACCENT))
+            .toList();
+
     private static final Pattern NAME =
             Pattern.compile("(?:(\"[^\"]+\"|[^\\s.\"]+)\\s*\\.\\s*)?(\"[^\"]+\"|[^\\s.\"]+)");
 
-    RegconfigType() {
-        super(TypeKind.REGCONFIG);
+    private final List<NamedOid> values;
+
+    RegconfigType(TypeKind kind) {
+        super(kind);
+        values = kind == TypeKind.REGCONFIG ? CONFIGURATIONS : DICTIONARIES;
+    }
+
+    /** Returns the dictionary that has the language of a configuration. */
+    public static NamedOid dictionaryOf(NamedOid configuration) {
+        return configuration.name().equals("simple")
+                ? new NamedOid(3765, "simple")
+                : new NamedOid(configuration.oid() - 1, configuration.name() + "_stem");
     }
 
     private static List<NamedOid> configurations(String languages) {
@@ -38,14 +56,20 @@ public final class RegconfigType extends SqlType {
 
     /** Returns the configuration with a name in SQL syntax. Throws UNDEFINED_OBJECT if there is none. */
     public static NamedOid named(String text) {
+        return find(CONFIGURATIONS, "configuration", text);
+    }
+
+    private static NamedOid find(List<NamedOid> values, String description, String text) {
         String name = builtInName(text);
-        for (NamedOid configuration : CONFIGURATIONS) {
-            if (configuration.name().equals(name)) {
-                return configuration;
+        Matcher parts = NAME.matcher(text.strip());
+        String anySchema = parts.matches() ? unquote(parts.group(2)) : name;
+        for (NamedOid value : values) {
+            if (value.name().equals(value.equals(UNACCENT) ? anySchema : name)) {
+                return value;
             }
         }
         throw new TarnException(
-                ErrorCode.UNDEFINED_OBJECT, "text search configuration " + Casts.quote(text) + " does not exist");
+                ErrorCode.UNDEFINED_OBJECT, "text search " + description + " " + Casts.quote(text) + " does not exist");
     }
 
     /** Returns a name without quotes, and without its schema if that is {@code pg_catalog}. */
@@ -61,10 +85,10 @@ public final class RegconfigType extends SqlType {
         return name.startsWith("\"") ? name.replace("\"", "") : name.toLowerCase(Locale.ROOT);
     }
 
-    private static NamedOid withOid(long oid) {
-        for (NamedOid configuration : CONFIGURATIONS) {
-            if (configuration.oid() == oid) {
-                return configuration;
+    private NamedOid withOid(long oid) {
+        for (NamedOid value : values) {
+            if (value.oid() == oid) {
+                return value;
             }
         }
         return new NamedOid(oid, oid == 0 ? "-" : Long.toString(oid));
@@ -76,7 +100,7 @@ public final class RegconfigType extends SqlType {
             return withOid(0);
         }
         boolean isNumber = !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
-        return isNumber ? withOid((Long) OID.parse(text, zone)) : named(text);
+        return isNumber ? withOid((Long) OID.parse(text, zone)) : find(values, kind() == TypeKind.REGCONFIG ? "configuration" : "dictionary", text);
     }
 
     @Override

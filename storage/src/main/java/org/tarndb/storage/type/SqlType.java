@@ -187,7 +187,7 @@ public abstract class SqlType {
             case JSONPATH -> new JsonPathType();
             case TSVECTOR -> new TsVectorType();
             case TSQUERY -> new TsQueryType();
-            case REGCONFIG -> new RegconfigType();
+            case REGCONFIG, REGDICTIONARY -> new RegconfigType(kind);
             case ENUM, EXTENSION, ARRAY, ROW ->
                 throw new IllegalArgumentException(kind + " is not a built-in scalar type");
         };

@@ -83,6 +83,8 @@ public enum TypeKind {
     TSQUERY("tsquery", "tsquery", OBJECT, 'U', 3615, 3645, -1),
     /** {@link NamedOid}: a text search configuration. */
     REGCONFIG("regconfig", "regconfig", OBJECT, 'N', 3734, 3735, 4),
+    /** {@link NamedOid}: a text search dictionary. */
+    REGDICTIONARY("regdictionary", "regdictionary", OBJECT, 'N', 3769, 3770, 4),
     /** {@code Long}: one of the {@link EnumDef#keys()}. */
     ENUM("USER-DEFINED", "anyenum", LONG, 'E', 0, 0, 4),
     /** The {@linkplain DataType#javaClass class} that the type's extension defines. */
@@ -156,7 +158,7 @@ public enum TypeKind {
 
     /** Returns whether the values are {@link NamedOid}s, which convert to and from integers. */
     public boolean isNamedOid() {
-        return this == OID_ALIAS || this == REGCONFIG;
+        return this == OID_ALIAS || this == REGCONFIG || this == REGDICTIONARY;
     }
 
     public boolean isCharacter() {

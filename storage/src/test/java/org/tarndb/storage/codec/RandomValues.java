@@ -70,6 +70,7 @@ public final class RandomValues {
             SqlType.of(TypeKind.TSVECTOR),
             SqlType.of(TypeKind.TSQUERY),
             SqlType.of(TypeKind.REGCONFIG),
+            SqlType.of(TypeKind.REGDICTIONARY),
             SqlType.array(SqlType.TEXT),
             SqlType.array(SqlType.REAL));
 
@@ -116,6 +117,7 @@ public final class RandomValues {
             case ARRAY -> array(type.element());
             case TSVECTOR -> type.parse(words(" ", "", ":1", ":2A", ":1,16383C"), ZoneOffset.UTC);
             case TSQUERY -> type.parse(words(pick("&", "|", "<->", "<2>!"), "", ":*", ":AC"), ZoneOffset.UTC);
+            case REGDICTIONARY -> type.parse(pick("simple", "english_stem", "unaccent"), ZoneOffset.UTC);
             case REGCONFIG -> type.parse(pick("simple", "english", "german"), ZoneOffset.UTC);
             case UUID -> new UUID((Long) integer(64), (Long) integer(64));
             default -> throw new IllegalArgumentException();

@@ -5,12 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -23,6 +28,10 @@ import org.tarndb.storage.type.TypeOids;
 record OidCasts(OidAlias alias, PgNames names) {
 
     private static final Pattern SIGNATURE = Pattern.compile("(?s)((?:[^(\"]++|\"[^\"]*+\")++)\\((.*)\\)");
+
+    /** A stored routine, or a function of an extension. */
+    private record Candidate(long oid, ObjectName name, List<Long> inputs) {}
+
     /** Converts a name or an OID, and fails for an unknown name. */
     NamedOid require(Object value) {
         return find(value).orElseThrow(() -> switch (alias) {
@@ -31,7 +40,7 @@ record OidCasts(OidAlias alias, PgNames names) {
             case REGNAMESPACE -> undefined(ErrorCode.UNDEFINED_SCHEMA, "schema", value);
             case REGROLE -> undefined(ErrorCode.UNDEFINED_OBJECT, "role", value);
             case REGPROC, REGPROCEDURE ->
-                alias == OidAlias.REGPROC && names.findRoutines((String) value).size() > 1
+                alias == OidAlias.REGPROC && candidates((String) value).size() > 1
                         ? new TarnException(
                                 ErrorCode.AMBIGUOUS_FUNCTION, "more than one function named \"" + value + "\"")
                         : undefined(ErrorCode.UNDEFINED_FUNCTION, "function", value);
@@ -59,13 +68,53 @@ record OidCasts(OidAlias alias, PgNames names) {
                 Optional.ofNullable(names.objects().catalog().access().user(simpleName(text)))
                         .map(user -> PgObjects.userOid(user.id()));
             case REGPROC -> {
-                List<RoutineDef> routines = names.findRoutines(text);
-                yield routines.size() == 1
-                        ? Optional.of(TypeOids.ofObject(routines.get(0).id()))
-                        : routines.isEmpty() ? builtIn(text) : Optional.empty();
+                List<Candidate> found = candidates(text);
+                yield found.size() == 1 ? Optional.of(found.get(0).oid) : found.isEmpty() ? builtIn(text) : Optional.empty();
             }
             case REGPROCEDURE -> routineOf(text);
         };
+    }
+
+    /** Returns the visible routines and functions of extensions that have a name. */
+    private List<Candidate> candidates(String text) {
+        List<String> parts = PgNames.split(text, 3);
+        List<String> schemas = parts.size() > 1
+                ? List.of(parts.get(parts.size() - 2))
+                : PgNames.lookupOrder(names.path(), names.objects().catalog());
+        return Stream.concat(
+                        names.findRoutines(text).stream().map(OidCasts::candidate),
+                        extensionFunctions()
+                                .filter(function -> function.name.name().equals(parts.get(parts.size() - 1))
+                                        && schemas.contains(function.name.schema())))
+                .toList();
+    }
+
+    private static Candidate candidate(RoutineDef routine) {
+        return new Candidate(TypeOids.ofObject(routine.id()), routine.name(), routine.inputOids());
+    }
+
+    private Stream<Candidate> extensionFunctions() {
+        return names.objects().catalog().extensions().stream()
+                .flatMap(extension -> PgFunctions.of(extension).entrySet().stream())
+                .map(entry -> new Candidate(
+                        entry.getKey(),
+                        new ObjectName(entry.getValue().schema(), entry.getValue().name()),
+                        entry.getValue().parameters().stream()
+                                .filter(FunctionInfo.Value::input)
+                                .map(value -> value.type() == null ? PseudoType.ANYELEMENT.oid() : TypeOids.of(value.type()))
+                                .toList()));
+    }
+
+    private String print(Candidate function) {
+        String name = Identifiers.quote(function.name.name());
+        List<Candidate> visible = candidates(name);
+        if (alias == OidAlias.REGPROC) {
+            return visible.equals(List.of(function)) ? name : PgNames.qualified(function.name);
+        }
+        return (visible.contains(function) ? name : PgNames.qualified(function.name))
+                + function.inputs.stream()
+                        .map(oid -> new OidCasts(OidAlias.REGTYPE, names).require(oid).name())
+                        .collect(Collectors.joining(",", "(", ")"));
     }
 
     private static Optional<Long> builtIn(String name) {
@@ -78,7 +127,7 @@ record OidCasts(OidAlias alias, PgNames names) {
     static boolean isBuiltInSignature(String text, PgNames names) {
         Matcher signature = SIGNATURE.matcher(text.strip());
         return signature.matches()
-                && names.findRoutines(signature.group(1)).isEmpty()
+                && new OidCasts(OidAlias.REGPROCEDURE, names).candidates(signature.group(1)).isEmpty()
                 && builtIn(signature.group(1)).isPresent();
     }
 
@@ -98,9 +147,9 @@ record OidCasts(OidAlias alias, PgNames names) {
         if (isBuiltInSignature(text, names)) {
             throw unsupportedSignature();
         }
-        return names.findRoutines(signature.group(1)).stream()
-                .filter(routine -> routine.inputOids().equals(types))
-                .map(routine -> TypeOids.ofObject(routine.id()))
+        return candidates(signature.group(1)).stream()
+                .filter(function -> function.inputs.equals(types))
+                .map(Candidate::oid)
                 .findFirst();
     }
 
@@ -108,16 +157,15 @@ record OidCasts(OidAlias alias, PgNames names) {
         return PgNames.split(text, 1).get(0);
     }
 
-    private Optional<String> nameOf(long oid) {
+    Optional<String> nameOf(long oid) {
         PgObjects objects = names.objects();
-        RoutineDef routine = objects.routine(oid);
-        if (routine != null && alias == OidAlias.REGPROC) {
-            String name = Identifiers.quote(routine.name().name());
-            return Optional.of(
-                    names.findRoutines(name).equals(List.of(routine)) ? name : PgNames.qualified(routine.name()));
-        }
-        if (routine != null && alias == OidAlias.REGPROCEDURE) {
-            return Optional.of(names.printSignature(routine));
+        if (alias == OidAlias.REGPROC || alias == OidAlias.REGPROCEDURE) {
+            Optional<Candidate> function = Optional.ofNullable(objects.routine(oid))
+                    .map(OidCasts::candidate)
+                    .or(() -> extensionFunctions().filter(known -> known.oid == oid).findFirst());
+            if (function.isPresent()) {
+                return function.map(this::print);
+            }
         }
         return switch (alias) {
             case REGCLASS ->

@@ -239,7 +239,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
                 : new OidCasts(OidAlias.REGPROCEDURE, names).require(object(a)).oid();
         RoutineDef routine = objects(a).routine(oid);
         return routine == null
-                ? PgFunctions.nameOf(oid).map(name -> true)
+                ? new OidCasts(OidAlias.REGPROC, names).nameOf(oid).map(name -> true)
                 : Optional.of(has(a, routine.kind(), ObjectAddress.of(routine)));
     }
 

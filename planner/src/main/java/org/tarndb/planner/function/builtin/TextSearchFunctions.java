@@ -106,7 +106,7 @@ final class TextSearchFunctions implements FunctionLibrary {
     }
 
     private static void declareInspection(Declarations d) {
-        String columns = " -> table(alias text, description text, token text, dictionaries text[], dictionary text,"
+        String columns = " -> table(alias text, description text, token text, dictionaries regdictionary[], dictionary regdictionary,"
                 + " lexemes text[])";
         d.setReturning(
                         "ts_debug(config regconfig, document text)" + columns + "; ts_debug(document text)" + columns,
@@ -114,9 +114,9 @@ final class TextSearchFunctions implements FunctionLibrary {
                         TextSearchFunctions::debug)
                 .stable();
         d.scalar(
-                "ts_lexize(dictionary text, token text) -> text[]",
+                "ts_lexize(dictionary regdictionary, token text) -> text[]",
                 "Returns the lexeme for a token, or an empty array for a stop word.",
-                a -> Dictionary.named(a.text(0)).lexize(a.text(1)));
+                a -> Dictionary.lexize((NamedOid) a.value(0), a.text(1)));
         d.setReturning(
                 "ts_parse(parser T, document text) -> table(tokid integer, token text) for text, oid",
                 "Returns the tokens of a text. The only parser is `default`.",
@@ -269,16 +269,11 @@ final class TextSearchFunctions implements FunctionLibrary {
         return tokens(a, parser -> {
             TokenType type = parser.type();
             Dictionary dictionary = configuration.dictionary(type);
-            return dictionary == null
-                    ? new @Nullable Object[] {type.alias(), type.description(), parser.token(), List.of(), null, null}
-                    : new @Nullable Object[] {
-                        type.alias(),
-                        type.description(),
-                        parser.token(),
-                        List.of(dictionary.name()),
-                        dictionary.name(),
-                        dictionary.lexize(parser.token())
-                    };
+            if (dictionary == null) {
+                return new @Nullable Object[] {type.alias(), type.description(), parser.token(), List.of(), null, null};
+            }
+            NamedOid id = new NamedOid(dictionary.oid(), dictionary.name());
+            return new @Nullable Object[] {type.alias(), type.description(), parser.token(), List.of(id), id, dictionary.lexize(parser.token())};
         });
     }
 }

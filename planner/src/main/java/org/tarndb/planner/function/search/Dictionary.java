@@ -25,9 +25,9 @@ public final class Dictionary {
 
     static {
         for (NamedOid language : RegconfigType.CONFIGURATIONS) {
-            Dictionary dictionary = language.name().equals(SIMPLE.name)
-                    ? SIMPLE
-                    : new Dictionary(language.oid() - 1, language.name() + "_stem", language.name());
+            NamedOid id = RegconfigType.dictionaryOf(language);
+            Dictionary dictionary =
+                    id.oid() == SIMPLE.oid ? SIMPLE : new Dictionary(id.oid(), id.name(), language.name());
             BY_NAME.put(dictionary.name, dictionary);
         }
     }
@@ -65,6 +65,15 @@ public final class Dictionary {
                     ErrorCode.UNDEFINED_OBJECT, "text search dictionary \"" + name + "\" does not exist");
         }
         return dictionary;
+    }
+
+    /** Applies a {@code regdictionary} value to a token. Returns null if the dictionary has no rule for the token. */
+    public static @Nullable List<String> lexize(NamedOid dictionary, String token) {
+        if (!dictionary.equals(RegconfigType.UNACCENT)) {
+            return named(dictionary.name()).lexize(token);
+        }
+        String result = Unaccent.apply(token);
+        return result.equals(token) ? null : List.of(result);
     }
 
     public long oid() {

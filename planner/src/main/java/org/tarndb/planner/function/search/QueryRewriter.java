@@ -3,6 +3,9 @@ package org.tarndb.planner.function.search;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.TsQuery;
 import org.tarndb.storage.type.TsQuery.Kind;
 import org.tarndb.storage.type.TsQueryType;
@@ -13,13 +16,25 @@ import org.tarndb.storage.type.TsQueryType;
  */
 public final class QueryRewriter {
     private static final int MAX_GROUPED_NODES = 1000;
+    private static final int MAX_HEIGHT = 2000;
+    private static final int NODE_BYTES = 32;
 
     /**
      * A node with any number of operands, from right to left.
      *
      * @param source the original node, which supplies the operator or the lexeme
+     * @param size the number of nodes, in which a shared substitute counts each time it occurs
      */
-    private record Node(TsQuery source, List<Node> operands) implements Comparable<Node> {
+    private record Node(TsQuery source, List<Node> operands, long size, int height) implements Comparable<Node> {
+        /** Checks the limits at each step, because a series of rules can grow a query exponentially. */
+        Node(TsQuery source, List<Node> operands) {
+            this(source, operands, 1 + operands.stream().mapToLong(Node::size).sum(), 1 + operands.stream().mapToInt(Node::height).max().orElse(0));
+            ResultSize.checkHeapBytes(size * NODE_BYTES);
+            if (height > MAX_HEIGHT) {
+                throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "tsquery is nested too deeply");
+            }
+        }
+
         /** Keeps the grouping of a query, which affects the order of the result, unless it could be too deep. */
         static Node grouped(TsQuery query) {
             if (query.kind() == Kind.LEXEME || query.size() > MAX_GROUPED_NODES) {
