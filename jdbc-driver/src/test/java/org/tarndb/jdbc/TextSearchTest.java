@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
@@ -97,6 +98,15 @@ class TextSearchTest {
             scanned.setString(1, query);
             assertEquals(column(scanned.executeQuery(), 1), column(indexed.executeQuery(), 1), query);
         }
+    }
+
+    @Test
+    void limitsGrowthOfRewrittenQuery() {
+        String sql = "SELECT ts_rewrite('a', $$SELECT 'a'::tsquery, (%s)::tsquery FROM generate_series(1, 100)$$)";
+        String wide = sql.formatted("repeat('a | ', 20000) || 'a'");
+        String deep = sql.formatted("repeat('!', 500) || 'a'");
+        assertEquals("54000", assertThrows(SQLException.class, () -> run(connection, wide)).getSQLState());
+        assertEquals("54001", assertThrows(SQLException.class, () -> run(connection, deep)).getSQLState());
     }
 
     private String query(int depth) {

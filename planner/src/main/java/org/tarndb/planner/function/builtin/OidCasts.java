@@ -101,7 +101,7 @@ record OidCasts(OidAlias alias, PgNames names) {
                         new ObjectName(entry.getValue().schema(), entry.getValue().name()),
                         entry.getValue().parameters().stream()
                                 .filter(FunctionInfo.Value::input)
-                                .map(value -> value.type() == null ? PseudoType.ANYELEMENT.oid() : TypeOids.of(value.type()))
+                                .map(value -> (long) (value.type() == null ? PseudoType.ANYELEMENT.oid() : TypeOids.of(value.type())))
                                 .toList()));
     }
 
