@@ -48,3 +48,5 @@ SELECT 'similarity(int)'::regprocedure::oid::regproc, 'similarity(text, text)'::
 SET search_path = pg_catalog;
 SELECT to_regproc('show_limit'), 'public.show_limit'::regproc, 'public.show_limit()'::regprocedure;
 --> NULL|public.show_limit|public.show_limit()
+SELECT split_part(pg_get_functiondef('public.plain'::regproc), E'\n', 5);
+--> RETURN public.unaccent('public.unaccent'::regdictionary, $1)

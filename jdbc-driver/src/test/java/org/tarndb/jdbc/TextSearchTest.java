@@ -105,8 +105,12 @@ class TextSearchTest {
         String sql = "SELECT ts_rewrite('a', $$SELECT 'a'::tsquery, (%s)::tsquery FROM generate_series(1, 100)$$)";
         String wide = sql.formatted("repeat('a | ', 20000) || 'a'");
         String deep = sql.formatted("repeat('!', 500) || 'a'");
-        assertEquals("54000", assertThrows(SQLException.class, () -> column(connection, wide)).getSQLState());
-        assertEquals("54001", assertThrows(SQLException.class, () -> column(connection, deep)).getSQLState());
+        assertEquals(
+                "54000",
+                assertThrows(SQLException.class, () -> column(connection, wide)).getSQLState());
+        assertEquals(
+                "54001",
+                assertThrows(SQLException.class, () -> column(connection, deep)).getSQLState());
     }
 
     private String query(int depth) {

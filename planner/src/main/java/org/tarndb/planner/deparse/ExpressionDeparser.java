@@ -75,6 +75,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.OidAlias;
+import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -287,6 +288,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         }
         Object value = type.parse(text, deparser.zone());
         String printed = value instanceof Boolean ? value.toString() : type.format(value, deparser.zone());
+        if (RegconfigType.UNACCENT.equals(value)) {
+            // PostgreSQL finds this dictionary only in the schema of the extension with the same name.
+            ExtensionDef extension = names.objects().catalog().extension(printed);
+            printed = (extension == null ? "" : names.prefix(extension.name().schema())) + printed;
+        }
         boolean bare = switch (type.kind()) {
             case BOOLEAN -> true;
             case INTEGER -> !printed.startsWith("-");

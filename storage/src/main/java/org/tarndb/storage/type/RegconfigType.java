@@ -100,7 +100,9 @@ public final class RegconfigType extends SqlType {
             return withOid(0);
         }
         boolean isNumber = !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
-        return isNumber ? withOid((Long) OID.parse(text, zone)) : find(values, kind() == TypeKind.REGCONFIG ? "configuration" : "dictionary", text);
+        return isNumber
+                ? withOid((Long) OID.parse(text, zone))
+                : find(values, kind() == TypeKind.REGCONFIG ? "configuration" : "dictionary", text);
     }
 
     @Override

@@ -69,7 +69,9 @@ record OidCasts(OidAlias alias, PgNames names) {
                         .map(user -> PgObjects.userOid(user.id()));
             case REGPROC -> {
                 List<Candidate> found = candidates(text);
-                yield found.size() == 1 ? Optional.of(found.get(0).oid) : found.isEmpty() ? builtIn(text) : Optional.empty();
+                yield found.size() == 1
+                        ? Optional.of(found.get(0).oid)
+                        : found.isEmpty() ? builtIn(text) : Optional.empty();
             }
             case REGPROCEDURE -> routineOf(text);
         };
@@ -98,10 +100,14 @@ record OidCasts(OidAlias alias, PgNames names) {
                 .flatMap(extension -> PgFunctions.of(extension).entrySet().stream())
                 .map(entry -> new Candidate(
                         entry.getKey(),
-                        new ObjectName(entry.getValue().schema(), entry.getValue().name()),
+                        new ObjectName(
+                                entry.getValue().schema(), entry.getValue().name()),
                         entry.getValue().parameters().stream()
                                 .filter(FunctionInfo.Value::input)
-                                .map(value -> (long) (value.type() == null ? PseudoType.ANYELEMENT.oid() : TypeOids.of(value.type())))
+                                .map(value -> (long)
+                                        (value.type() == null
+                                                ? PseudoType.ANYELEMENT.oid()
+                                                : TypeOids.of(value.type())))
                                 .toList()));
     }
 
@@ -113,7 +119,9 @@ record OidCasts(OidAlias alias, PgNames names) {
         }
         return (visible.contains(function) ? name : PgNames.qualified(function.name))
                 + function.inputs.stream()
-                        .map(oid -> new OidCasts(OidAlias.REGTYPE, names).require(oid).name())
+                        .map(oid -> new OidCasts(OidAlias.REGTYPE, names)
+                                .require(oid)
+                                .name())
                         .collect(Collectors.joining(",", "(", ")"));
     }
 
@@ -127,7 +135,9 @@ record OidCasts(OidAlias alias, PgNames names) {
     static boolean isBuiltInSignature(String text, PgNames names) {
         Matcher signature = SIGNATURE.matcher(text.strip());
         return signature.matches()
-                && new OidCasts(OidAlias.REGPROCEDURE, names).candidates(signature.group(1)).isEmpty()
+                && new OidCasts(OidAlias.REGPROCEDURE, names)
+                        .candidates(signature.group(1))
+                        .isEmpty()
                 && builtIn(signature.group(1)).isPresent();
     }
 
@@ -162,7 +172,9 @@ record OidCasts(OidAlias alias, PgNames names) {
         if (alias == OidAlias.REGPROC || alias == OidAlias.REGPROCEDURE) {
             Optional<Candidate> function = Optional.ofNullable(objects.routine(oid))
                     .map(OidCasts::candidate)
-                    .or(() -> extensionFunctions().filter(known -> known.oid == oid).findFirst());
+                    .or(() -> extensionFunctions()
+                            .filter(known -> known.oid == oid)
+                            .findFirst());
             if (function.isPresent()) {
                 return function.map(this::print);
             }

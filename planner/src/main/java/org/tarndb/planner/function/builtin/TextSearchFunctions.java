@@ -106,8 +106,9 @@ final class TextSearchFunctions implements FunctionLibrary {
     }
 
     private static void declareInspection(Declarations d) {
-        String columns = " -> table(alias text, description text, token text, dictionaries regdictionary[], dictionary regdictionary,"
-                + " lexemes text[])";
+        String columns =
+                " -> table(alias text, description text, token text, dictionaries regdictionary[], dictionary regdictionary,"
+                        + " lexemes text[])";
         d.setReturning(
                         "ts_debug(config regconfig, document text)" + columns + "; ts_debug(document text)" + columns,
                         "Returns each token with its type, dictionary and lexemes.",
@@ -273,7 +274,9 @@ final class TextSearchFunctions implements FunctionLibrary {
                 return new @Nullable Object[] {type.alias(), type.description(), parser.token(), List.of(), null, null};
             }
             NamedOid id = new NamedOid(dictionary.oid(), dictionary.name());
-            return new @Nullable Object[] {type.alias(), type.description(), parser.token(), List.of(id), id, dictionary.lexize(parser.token())};
+            return new @Nullable Object[] {
+                type.alias(), type.description(), parser.token(), List.of(id), id, dictionary.lexize(parser.token())
+            };
         });
     }
 }

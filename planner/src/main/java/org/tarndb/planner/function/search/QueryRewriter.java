@@ -28,7 +28,11 @@ public final class QueryRewriter {
     private record Node(TsQuery source, List<Node> operands, long size, int height) implements Comparable<Node> {
         /** Checks the limits at each step, because a series of rules can grow a query exponentially. */
         Node(TsQuery source, List<Node> operands) {
-            this(source, operands, 1 + operands.stream().mapToLong(Node::size).sum(), 1 + operands.stream().mapToInt(Node::height).max().orElse(0));
+            this(
+                    source,
+                    operands,
+                    1 + operands.stream().mapToLong(Node::size).sum(),
+                    1 + operands.stream().mapToInt(Node::height).max().orElse(0));
             ResultSize.checkHeapBytes(size * NODE_BYTES);
             if (height > MAX_HEIGHT) {
                 throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "tsquery is nested too deeply");
