@@ -67,7 +67,7 @@ public final class Dictionary {
         return dictionary;
     }
 
-    /** Applies a {@code regdictionary} value to a token. Returns null if the dictionary has no rule for the token. */
+    /** Applies a dictionary to a token. Returns null if the dictionary has no rule for the token. */
     public static @Nullable List<String> lexize(NamedOid dictionary, String token) {
         if (!dictionary.equals(RegconfigType.UNACCENT)) {
             return named(dictionary.name()).lexize(token);
