@@ -118,7 +118,12 @@ tableFactor
     ;
 
 tableCall
-    : functionName (LPAREN (argument (COMMA argument)*)? RPAREN | subquery) (WITH ORDINALITY)?
+    : (tableValue | functionName (LPAREN (argument (COMMA argument)*)? RPAREN | subquery)) (WITH ORDINALITY)?
+    ;
+
+// The expressions that count as function calls in FROM.
+tableValue
+    : cast | specialValue | specialCall | jsonQuery
     ;
 
 timePoint

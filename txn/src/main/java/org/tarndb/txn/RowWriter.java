@@ -600,12 +600,14 @@ public final class RowWriter {
 
     private void addDeferrableKey(IndexEntries index, byte[] key, byte[] rowKey) {
         uniqueChecks.addDeferrable(index, key, rowKey);
-        if (statement.catalog().hasDeferrableTriggers()
-                && index.index().isActive()
+        if (index.index().isActive()
                 && transaction.constraintModes().isDeferred(index.index())) {
             endBulkInsert();
             if (uniqueChecks.findHolder(index.table(), index, key) != null) {
+                transaction.setConstraintModes(transaction.constraintModes().withPending(index.index(), index.table().id()));
+                if (statement.catalog().hasDeferrableTriggers()) {
                 new DeferredTriggers(statement).addCheck(index.table(), index.index(), key, rowKey);
+                }
             }
         }
     }
@@ -681,14 +683,8 @@ public final class RowWriter {
         foreignKeys().checkAll(filter);
     }
 
-    /**
-     * Throws OBJECT_IN_USE if changes to a table have deferred any foreign key checks. Runs the checks that changes to
-     * the referenced table have deferred, because the commit may no longer run them.
-     */
-    public void beforeAlterConstraint(TableDef table, ForeignKeyDef key) {
-        if (transaction.constraintModes().hasPending(table.id())) {
-            throw DeferredTriggers.pendingError(table);
-        }
+    /** Runs the checks that changes to the referenced table have deferred, because the commit may no longer do so. */
+    public void beforeAlterConstraint(ForeignKeyDef key) {
         try {
             checkForeignKeys(other ->
                     other.id() == key.id() && transaction.constraintModes().isDeferred(key));

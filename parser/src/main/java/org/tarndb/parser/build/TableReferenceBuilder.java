@@ -1,5 +1,6 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.error.ParseException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -88,8 +89,14 @@ final class TableReferenceBuilder {
 
     private TableReference call(TableFactorContext factor) {
         TableCallContext context = factor.tableCall();
-        QualifiedName name = builders.names.called(context.functionName());
-        List<Expression> arguments = context.subquery() == null
+        if (context.tableValue() != null && factor.columnDefinitions() != null) {
+            throw ParseException.of("42601", builders.source.position(factor.columnDefinitions()),
+                    "a column definition list is only allowed for functions returning \"record\"");
+        }
+        QualifiedName name = context.tableValue() != null
+                ? QualifiedName.of(new Identifier("", true, builders.source.position(context)))
+                : builders.names.called(context.functionName());
+        List<Expression> arguments = context.tableValue() != null ? List.of(context.tableValue().getChild(0).accept(builders.primaries)) : context.subquery() == null
                 ? builders.calls.arguments(context.argument())
                 : List.of(builders.primaries.visitSubquery(context.subquery()));
         TableAlias alias = alias(factor.tableAlias());

@@ -232,12 +232,14 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
 
     @Override
     public SqlBuffer visitTableFunction(TableFunction node) {
-        out.addIf(node.lateral(), "LATERAL ")
-                .function(node.name())
-                .add("(")
-                .list(node.arguments(), out::expression)
-                .add(")")
-                .addIf(node.withOrdinality(), " WITH ORDINALITY");
+        out.addIf(node.lateral(), "LATERAL ");
+        Expression value = node.expression();
+        if (value == null) {
+            out.function(node.name()).add("(").list(node.arguments(), out::expression).add(")");
+        } else {
+            out.expression(value);
+        }
+        out.addIf(node.withOrdinality(), " WITH ORDINALITY");
         TableAlias alias = node.alias();
         if (alias == null || node.columnTypes().isEmpty()) {
             return alias(alias);

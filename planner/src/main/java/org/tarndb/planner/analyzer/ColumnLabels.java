@@ -21,11 +21,11 @@ import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.WholeRow;
 
 /** PostgreSQL's rules for naming a select item that has no alias. */
-final class ColumnLabels {
+public final class ColumnLabels {
     private ColumnLabels() {}
 
     /** Returns the label of an expression. {@code subqueries} holds the column labels of its scalar subqueries. */
-    static String of(Expression node, Map<Expression, String> subqueries) {
+    public static String of(Expression node, Map<Expression, String> subqueries) {
         String name = name(node, subqueries);
         if (name != null) {
             return name;

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.expr.ParameterRef;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -153,6 +154,9 @@ public final class ExpressionBinder {
         if (row.type().kind() != TypeKind.ROW) {
             throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "cannot select a field from type " + row.type());
         }
+        if (node.field() == null) {
+            requireExpandable(row, node);
+        }
         QualifiedName relation = relationOf(node.operand(), row);
         List<OutputColumn> fields = relation == null ? OutputColumn.fieldsOf(row) : columnsOf(relation, node);
         if (node.field() != null) {
@@ -243,9 +247,21 @@ public final class ExpressionBinder {
     }
 
     List<OutputColumn> expand(@Nullable QualifiedName relation, Node node) {
+        OutputColumn variable = rowVariable(relation);
+        if (variable != null) {
+            requireExpandable(variable.expr(), node);
+        }
         List<OutputColumn> columns = columnsOf(relation, node);
         columns.forEach(column -> context.references().add(column.column()));
         return columns;
+    }
+
+    /** Rejects the expansion of a record variable whose value has no named type, as PostgreSQL does. */
+    private static void requireExpandable(Expr row, Node node) {
+        if (row instanceof ParameterRef && row.type().isPseudoType()) {
+            throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "record type has not been registered")
+                    .withHint("Declare the variable with a composite type, or list its fields.");
+        }
     }
 
     private List<OutputColumn> columnsOf(@Nullable QualifiedName relation, Node node) {

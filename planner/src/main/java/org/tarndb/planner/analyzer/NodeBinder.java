@@ -294,7 +294,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         DomainDef.Use domain = function.equals("pg_typeof") && bound.size() == 1 ? domains.of(arguments.get(0)) : null;
         if (domain != null) {
-            return coercer.coerce(Call.of("regtype", new Literal(SqlType.BIGINT, domain.oid())), SqlType.TEXT);
+            return Call.of("regtype", new Literal(SqlType.BIGINT, domain.oid()));
         }
         if (bound.size() == 1 && bound.get(0).type().kind() == TypeKind.ROW && names.isEmpty()) {
             // f(row) is another notation for (row).f, unless a function matches.

@@ -409,7 +409,7 @@ public final class SchemaEditor {
                 disabledKeyIds));
     }
 
-    /** Throws OBJECT_IN_USE if an enclosing statement uses a table, or deferred triggers are pending for it. */
+    /** Throws OBJECT_IN_USE if an enclosing statement uses a table, or deferred triggers or checks are pending for it. */
     public void requireNoPendingEvents(SchemaObject table) {
         statement.requireUnusedByOuter(table.id());
         new DeferredTriggers(statement).requireNone(table);

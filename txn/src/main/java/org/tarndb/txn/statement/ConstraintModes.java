@@ -32,7 +32,7 @@ public final class ConstraintModes {
 
     private final boolean listsChecks;
 
-    /** A foreign key whose deferred check is due to a change to one of its tables. */
+    /** A key whose deferred check is due to a change to a table. */
     private record Pending(long keyId, long tableId) {}
 
     private final Set<Pending> pending;
@@ -80,8 +80,8 @@ public final class ConstraintModes {
         return new ConstraintModes(all, byKey, checked, true, pending);
     }
 
-    /** Returns the modes after a change to a table has deferred a check of a foreign key. */
-    public ConstraintModes withPending(ForeignKeyDef key, long tableId) {
+    /** Returns the modes after a change to a table has deferred a check of a key. */
+    public ConstraintModes withPending(Deferral.Constraint key, long tableId) {
         Pending check = new Pending(key.id(), tableId);
         if (pending.contains(check)) {
             return this;

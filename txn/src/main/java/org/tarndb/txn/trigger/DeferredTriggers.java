@@ -183,8 +183,11 @@ public record DeferredTriggers(RunningStatement statement) {
         return StatementTriggers.decode(statement, table, value.getBoolean() ? value.getBytes() : null);
     }
 
-    /** Throws OBJECT_IN_USE if a table has events, whose rows DDL could make unreadable. */
+    /** Throws OBJECT_IN_USE if a table has events, whose rows DDL could make unreadable, or deferred key checks. */
     public void requireNone(SchemaObject table) {
+        if (statement.transaction().constraintModes().hasPending(table.id())) {
+            throw pendingError(table);
+        }
         for (Cursor<byte[]> events = events(statement.changes()); events.next(); ) {
             statement.throwIfCancelled();
             ByteReader value = new ByteReader(events.value(), "trigger event");
@@ -194,7 +197,7 @@ public record DeferredTriggers(RunningStatement statement) {
         }
     }
 
-    public static TarnException pendingError(SchemaObject table) {
+    private static TarnException pendingError(SchemaObject table) {
         return new TarnException(
                 ErrorCode.OBJECT_IN_USE,
                 "cannot change " + table.describe() + " because it has pending trigger events");

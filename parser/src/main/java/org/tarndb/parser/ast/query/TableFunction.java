@@ -11,6 +11,7 @@ import org.tarndb.parser.ast.type.TypeName;
 /**
  * A function call in FROM.
  *
+ * @param name the function, or an empty name for an {@linkplain #expression expression}
  * @param columnTypes the types of the alias's columns if they form a column definition list, otherwise empty
  */
 public record TableFunction(
@@ -25,6 +26,11 @@ public record TableFunction(
     public TableFunction {
         arguments = List.copyOf(arguments);
         columnTypes = List.copyOf(columnTypes);
+    }
+
+    /** Returns the expression if this item is one with a special syntax, such as CAST, or else null. */
+    public @Nullable Expression expression() {
+        return name.last().text().isEmpty() ? arguments.get(0) : null;
     }
 
     @Override

@@ -254,7 +254,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
     @Override
     public FromItem visitTableFunction(TableFunction node) {
         AnalyzedQuery query = new TableFunctionAnalyzer(lateral, node).analyze();
-        TableAlias alias = FromItem.alias(node.alias(), node.name());
+        TableAlias alias = FromItem.alias(node.alias(), TableFunctionAnalyzer.defaultName(node));
         References references = environment.context().references();
         SqlType rowType = null;
         for (int i = 0; i < query.columns().size(); i++) {

@@ -1,5 +1,8 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.analyzer.ColumnLabels;
+import org.tarndb.parser.ast.QualifiedName;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -41,6 +44,10 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     private static final String CLAUSE = "functions in FROM";
 
     AnalyzedQuery analyze() {
+        Expression value = node.expression();
+        if (value != null) {
+            return scalar(value);
+        }
         if (!node.columnTypes().isEmpty()) {
             return records();
         }
@@ -51,15 +58,21 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         ExpressionBinder binder = environment.binder(new RowScope(), CLAUSE);
         return binder.kindOf(call) == CallKind.SET_RETURNING || binder.callsStoredFunction(call)
                 ? setReturning()
-                : scalar();
+                : scalar(call);
     }
 
     private FunctionCall call(List<Expression> arguments) {
         return FunctionCall.of(node.name(), arguments);
     }
 
+    /** Returns the name of the FROM item if it has no alias. */
+    static QualifiedName defaultName(TableFunction node) {
+        Expression value = node.expression();
+        return value == null ? node.name() : QualifiedName.of(new Identifier(ColumnLabels.of(value, Map.of()), true, node.position()));
+    }
+
     private String alias() {
-        return FromItem.alias(node.alias(), node.name()).name().text();
+        return FromItem.alias(node.alias(), defaultName(node)).name().text();
     }
 
     private AnalyzedQuery snapshot() {
@@ -73,11 +86,11 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
                         .toList());
     }
 
-    private AnalyzedQuery scalar() {
+    private AnalyzedQuery scalar(Expression value) {
         List<OutputColumn> columns = new ArrayList<>();
         columns.add(environment
                 .binder(new RowScope(), CLAUSE)
-                .bindItem(call(node.arguments()), null)
+                .bindItem(value, null)
                 .map(environment.context().coercer()::resolve)
                 .withLabel(alias()));
         if (node.withOrdinality()) {

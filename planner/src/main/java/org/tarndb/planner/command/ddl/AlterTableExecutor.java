@@ -234,6 +234,10 @@ final class AlterTableExecutor {
             if (required >= 0) {
                 allowNulls(table.columns().get(required), drop);
             } else if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
+                table.foreignKeys().stream()
+                        .filter(key -> key.name().equals(drop.name().text()))
+                        .map(key -> Objects.requireNonNull(ddl.catalog().table(key.referencedTableId())))
+                        .forEach(ddl.schema()::requireNoPendingEvents);
                 table.checks().stream()
                         .filter(check -> check.notNull()
                                 && check.name().equals(drop.name().text()))
@@ -273,7 +277,7 @@ final class AlterTableExecutor {
         }
         if (alter.deferrability() != null) {
             if (!ddl.schema().explains()) {
-                ddl.scope().rows().beforeAlterConstraint(table, key);
+                ddl.scope().rows().beforeAlterConstraint(key);
             }
             ddl.schema().constraints().setDeferral(table, key, ConstraintSpecs.deferral(alter.deferrability()));
         }

@@ -99,6 +99,7 @@ public final class CreateIndexPlan extends DdlCommand {
         TableDef table = ddl.names().requireStored(node.table());
         ObjectName name = indexName(table, ddl.catalog());
         IndexSpec spec = spec(table, name, ddl.session());
+        ddl.schema().requireNoPendingEvents(table);
         if (ddl.reserve(name, node.ifNotExists())) {
             spec.shape().routines().forEach(routine -> ddl.lockUsed(routine, name));
             ddl.lockExtensions(spec.shape().uses());

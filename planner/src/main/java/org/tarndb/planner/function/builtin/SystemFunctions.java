@@ -1,5 +1,7 @@
 package org.tarndb.planner.function.builtin;
 
+import org.tarndb.storage.type.TypeOids;
+import org.tarndb.storage.type.OidAlias;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +48,8 @@ final class SystemFunctions implements FunctionLibrary {
                 .neverNull();
         d.scalar("num_nonnulls(any...) -> integer", "Number of non-null arguments.", a -> a.count() - countNulls(a))
                 .neverNull();
-        d.scalar("pg_typeof(T) -> text for any, unknown", "Name of the argument's type.", a -> typeName(a.type(0)))
+        d.scalar("pg_typeof(T) -> regtype for any, unknown", "Type of the argument.", SystemFunctions::typeOf)
+.stable()
                 .neverNull();
     }
 
@@ -156,8 +159,8 @@ final class SystemFunctions implements FunctionLibrary {
                 .volatileResult();
     }
 
-    private static String typeName(SqlType type) {
-        return (type.isVector() ? type : type.unconstrained()).toString().replace("bpchar", "character");
+    private static Object typeOf(Arguments a) {
+        return new OidCasts(OidAlias.REGTYPE, ObjectFunctions.names(a)).require((long) TypeOids.of(a.type(0)));
     }
 
     private static int compare(Arguments a, int first, int second) {
