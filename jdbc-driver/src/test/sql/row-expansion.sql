@@ -5,7 +5,7 @@ INSERT INTO item VALUES (1, 'pen');
 SELECT pg_typeof(i)::oid = c.reltype, pg_typeof(ARRAY[i]), pg_typeof(pg_typeof(i)), pg_typeof(id) = 'int4'::regtype
 FROM item i, pg_class c WHERE relname = 'item';
 --> true|item[]|regtype|true
-SELECT pg_typeof(label::name)::oid, pg_typeof(ARRAY[1::oid]), format_type(pg_typeof(label), NULL) FROM item;
+SELECT pg_typeof(label::name)::oid, pg_typeof('{1}'::oid[]), format_type(pg_typeof(label), NULL) FROM item;
 --> 19|oid[]|text
 -- Only a record variable that holds a value of a named type can be expanded.
 DO $$ DECLARE r record; BEGIN SELECT * INTO r FROM item; PERFORM ROW(r.*); END $$;
