@@ -600,13 +600,14 @@ public final class RowWriter {
 
     private void addDeferrableKey(IndexEntries index, byte[] key, byte[] rowKey) {
         uniqueChecks.addDeferrable(index, key, rowKey);
-        if (index.index().isActive()
-                && transaction.constraintModes().isDeferred(index.index())) {
+        if (index.index().isActive() && transaction.constraintModes().isDeferred(index.index())) {
             endBulkInsert();
             if (uniqueChecks.findHolder(index.table(), index, key) != null) {
-                transaction.setConstraintModes(transaction.constraintModes().withPending(index.index(), index.table().id()));
+                transaction.setConstraintModes(transaction
+                        .constraintModes()
+                        .withPending(index.index(), index.table().id()));
                 if (statement.catalog().hasDeferrableTriggers()) {
-                new DeferredTriggers(statement).addCheck(index.table(), index.index(), key, rowKey);
+                    new DeferredTriggers(statement).addCheck(index.table(), index.index(), key, rowKey);
                 }
             }
         }

@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.testkit.Call;
@@ -347,9 +349,6 @@ class ForeignKeyConcurrencyTest {
         try (ForeignKeyFixture tables = new ForeignKeyFixture(deferred)) {
             tables.load(new long[] {1, 2}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer writer = tables.writer(IsolationLevel.READ_COMMITTED);
-            if (deleted) {
-                writer.execute(() -> tables.deleteParent(writer.transaction, 1));
-            }
             writer.execute(() -> writer.transaction.execute(
                     "ALTER TABLE",
                     Cancellation.never(),
@@ -359,6 +358,18 @@ class ForeignKeyConcurrencyTest {
                                     tables.table(ForeignKeyFixture.PARENT),
                                     new TableAlteration.ChangeType(2, SqlType.SMALLINT, ZoneOffset.UTC))));
             if (deleted) {
+                writer.execute(() -> writer.transaction.execute("DELETE", Cancellation.never(), statement -> {
+                    TableDef rewritten =
+                            Objects.requireNonNull(statement.view().catalog().table(ForeignKeyFixture.PARENT));
+                    byte[] key = rewritten.keyCodec().encode(1L);
+                    TestRows.delete(
+                            statement.rows(),
+                            rewritten,
+                            key,
+                            Objects.requireNonNull(
+                                    statement.view().table(rewritten).get(key)));
+                    return 0;
+                }));
                 assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, writer.submit(writer.transaction::commit));
             } else {
                 writer.commitAndConfirm();

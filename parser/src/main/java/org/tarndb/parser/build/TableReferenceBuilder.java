@@ -1,6 +1,5 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.error.ParseException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -16,6 +15,7 @@ import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser.ColumnDefinitionsContext;
 import org.tarndb.parser.grammar.TarnParser.JoinSuffixContext;
 import org.tarndb.parser.grammar.TarnParser.JoinTypeContext;
@@ -90,15 +90,19 @@ final class TableReferenceBuilder {
     private TableReference call(TableFactorContext factor) {
         TableCallContext context = factor.tableCall();
         if (context.tableValue() != null && factor.columnDefinitions() != null) {
-            throw ParseException.of("42601", builders.source.position(factor.columnDefinitions()),
+            throw ParseException.of(
+                    "42601",
+                    builders.source.position(factor.columnDefinitions()),
                     "a column definition list is only allowed for functions returning \"record\"");
         }
         QualifiedName name = context.tableValue() != null
                 ? QualifiedName.of(new Identifier("", true, builders.source.position(context)))
                 : builders.names.called(context.functionName());
-        List<Expression> arguments = context.tableValue() != null ? List.of(context.tableValue().getChild(0).accept(builders.primaries)) : context.subquery() == null
-                ? builders.calls.arguments(context.argument())
-                : List.of(builders.primaries.visitSubquery(context.subquery()));
+        List<Expression> arguments = context.tableValue() != null
+                ? List.of(context.tableValue().getChild(0).accept(builders.primaries))
+                : context.subquery() == null
+                        ? builders.calls.arguments(context.argument())
+                        : List.of(builders.primaries.visitSubquery(context.subquery()));
         TableAlias alias = alias(factor.tableAlias());
         List<TypeName> types = List.of();
         ColumnDefinitionsContext columns = factor.columnDefinitions();

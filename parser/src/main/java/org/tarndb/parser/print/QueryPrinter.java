@@ -235,7 +235,10 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
         out.addIf(node.lateral(), "LATERAL ");
         Expression value = node.expression();
         if (value == null) {
-            out.function(node.name()).add("(").list(node.arguments(), out::expression).add(")");
+            out.function(node.name())
+                    .add("(")
+                    .list(node.arguments(), out::expression)
+                    .add(")");
         } else {
             out.expression(value);
         }

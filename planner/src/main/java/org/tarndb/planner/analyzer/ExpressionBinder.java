@@ -2,7 +2,6 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.planner.expr.ParameterRef;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -24,6 +23,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.analyzer.Scope.BoundSubquery;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;

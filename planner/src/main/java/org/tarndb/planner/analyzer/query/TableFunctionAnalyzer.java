@@ -1,21 +1,21 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.analyzer.ColumnLabels;
-import org.tarndb.parser.ast.QualifiedName;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.SnapshotRelation;
 import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.ColumnLabels;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
@@ -68,7 +68,9 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     /** Returns the name of the FROM item if it has no alias. */
     static QualifiedName defaultName(TableFunction node) {
         Expression value = node.expression();
-        return value == null ? node.name() : QualifiedName.of(new Identifier(ColumnLabels.of(value, Map.of()), true, node.position()));
+        return value == null
+                ? node.name()
+                : QualifiedName.of(new Identifier(ColumnLabels.of(value, Map.of()), true, node.position()));
     }
 
     private String alias() {

@@ -1,7 +1,5 @@
 package org.tarndb.planner.function.builtin;
 
-import org.tarndb.storage.type.TypeOids;
-import org.tarndb.storage.type.OidAlias;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +14,8 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
-import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.OidAlias;
+import org.tarndb.storage.type.TypeOids;
 import org.tarndb.storage.type.ZonedTimes;
 
 /** Conditional functions, the clock, UUIDs and session information. */
@@ -49,7 +48,7 @@ final class SystemFunctions implements FunctionLibrary {
         d.scalar("num_nonnulls(any...) -> integer", "Number of non-null arguments.", a -> a.count() - countNulls(a))
                 .neverNull();
         d.scalar("pg_typeof(T) -> regtype for any, unknown", "Type of the argument.", SystemFunctions::typeOf)
-.stable()
+                .stable()
                 .neverNull();
     }
 
