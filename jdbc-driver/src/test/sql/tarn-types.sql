@@ -13,8 +13,6 @@ SELECT ARRAY(SELECT '{1}'::list);
 --> ERROR 0A000
 SELECT '{}'::list[];
 --> ERROR 0A000
-SELECT 1::numeric(2, -1);
---> ERROR 0A000
 SELECT 'infinity'::interval;
 --> ERROR 0A000
 CREATE TABLE shapes (p point);
@@ -45,3 +43,9 @@ INSERT INTO job (id, s, doc) VALUES (103, 'queued', '{"n": 101.0}');
 SELECT s, open FROM job WHERE id > 100 ORDER BY s;
 --> draft|false
 --> queued|true
+
+-- Grouping sets whose results would differ from PostgreSQL's
+SELECT rank(a) WITHIN GROUP (ORDER BY b) FROM (VALUES (1, 2)) AS v (a, b) GROUP BY ROLLUP (a);
+--> ERROR 0A000
+SELECT a AS x, a AS y FROM (VALUES (1)) AS v (a) GROUP BY x, ROLLUP (y);
+--> ERROR 0A000

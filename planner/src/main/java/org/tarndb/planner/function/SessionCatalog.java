@@ -1,6 +1,7 @@
 package org.tarndb.planner.function;
 
 import java.util.function.ToLongFunction;
+import org.tarndb.storage.error.TarnException;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
@@ -27,6 +28,9 @@ public interface SessionCatalog {
 
     /** Applies a function to the newest confirmed data of any database. Returns 0 if that database is not open. */
     long measure(DatabaseDef database, ToLongFunction<ReadView> function);
+    /** Returns the reason why text is not valid input for a type, or null if it is. Throws for an invalid type name. */
+    @Nullable
+    TarnException inputError(String text, String typeName, EvaluationContext context);
 
     long nextValue(String sequence, Cancellation cancellation);
 

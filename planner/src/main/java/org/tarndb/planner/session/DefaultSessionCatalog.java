@@ -1,5 +1,18 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.analyzer.TypeNames;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.SqlParser;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +119,31 @@ final class DefaultSessionCatalog implements SessionCatalog {
     @Override
     public ReadView confirmed() {
         return session.engine().database().confirmed();
+    }
+
+    @Override
+    public @Nullable TarnException inputError(String text, String typeName, EvaluationContext context) {
+        if (!(new SqlParser().parseExpression("NULL::" + typeName) instanceof Cast cast) || cast.operand() instanceof Cast) {
+            throw new TarnException(ErrorCode.SYNTAX_ERROR, "invalid type name \"" + typeName + "\"");
+        }
+        SessionInfo info = context.session();
+        BindContext names = BindContext.of(catalog(), info.searchPath());
+        ColumnDef column = TypeNames.declare(cast.type(), names.names());
+        SqlType type = column.type();
+        boolean isName = type.baseType().kind() == TypeKind.OID_ALIAS;
+        try {
+            Expr value = isName
+                    ? names.coercer().coerce(new Literal(SqlType.UNKNOWN, text), type)
+                    : new Literal(type, type.parse(text, info.zone(), info.style()));
+            ExprCompiler.compile(DomainBinder.check(value, column, names)).value(context);
+            return null;
+        } catch (TarnException e) {
+            // Other errors, such as a cancellation or an unsupported feature, say nothing about the input.
+            if (!e.sqlState().matches("(22|23|3F|42)...") || e.code() == ErrorCode.INSUFFICIENT_PRIVILEGE) {
+                throw e;
+            }
+            return e;
+        }
     }
 
     @Override

@@ -215,12 +215,8 @@ public final class BuiltinTypes {
     private static SqlType numeric(List<Integer> modifiers) {
         checkRange("number of modifiers for type numeric", modifiers.size(), 1, 2);
         int precision = checkRange("precision for type numeric", modifiers.get(0), 1, SqlType.MAX_DECIMAL_PRECISION);
-        int scale = modifiers.size() == 2 ? modifiers.get(1) : 0;
-        if (scale < 0 || scale > precision) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "a numeric scale that is negative or exceeds the precision is not supported");
-        }
+        int max = SqlType.MAX_DECIMAL_PRECISION;
+        int scale = modifiers.size() == 2 ? checkRange("scale for type numeric", modifiers.get(1), -max, max) : 0;
         return SqlType.decimal(precision, scale);
     }
 

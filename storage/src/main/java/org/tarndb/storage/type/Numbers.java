@@ -63,7 +63,7 @@ public final class Numbers {
         // Check the magnitude first, because rescaling a value with a huge exponent takes very long.
         long digits = (long) value.precision() - value.scale() + scale;
         if (value.signum() == 0 || digits < 0) {
-            return BigDecimal.valueOf(0, scale);
+            return BigDecimal.valueOf(0, Math.max(0, scale));
         }
         if (digits > precision) {
             throw outOfRange(value, type);
@@ -72,7 +72,7 @@ public final class Numbers {
         if (rounded.precision() > precision) {
             throw outOfRange(value, type);
         }
-        return rounded;
+        return scale < 0 ? rounded.setScale(0) : rounded;
     }
 
     /** Returns the same as {@link BigDecimal#stripTrailingZeros}, which takes quadratic time for long numbers. */

@@ -16,6 +16,10 @@ public final class TypeOids {
 
     /** The size of PostgreSQL's length header, which some type modifiers include. */
     private static final int HEADER = 4;
+    /** The number of bits for the signed scale in the modifier of a NUMERIC. */
+    private static final int SCALE_BITS = 11;
+
+    private static final int SCALE_MASK = (1 << SCALE_BITS) - 1;
 
     private static final int OIDS_PER_OBJECT = 8;
     private static final int NO_PRECISION = 0xFFFF;
@@ -136,7 +140,7 @@ public final class TypeOids {
         }
         return switch (base.kind()) {
             case CHAR, VARCHAR -> base.precision() + HEADER;
-            case DECIMAL -> ((base.precision() << 16) | base.scale()) + HEADER;
+            case DECIMAL -> ((base.precision() << 16) | (base.scale() & SCALE_MASK)) + HEADER;
             case INTERVAL -> (INTERVAL_MASKS.get(base.scale()) << 16) | (base.precision() & NO_PRECISION);
             default -> base.kind().hasFractionalSeconds() || base.kind().isBitString() ? base.precision() : -1;
         };
@@ -150,7 +154,7 @@ public final class TypeOids {
                     ? type
                     : switch (kind) {
                         case CHAR, VARCHAR -> SqlType.of(kind, modifier - HEADER, 0);
-                        case DECIMAL -> SqlType.decimal((modifier - HEADER) >> 16, (short) (modifier - HEADER));
+                        case DECIMAL -> SqlType.decimal((modifier - HEADER) >> 16, (modifier - HEADER) << (Integer.SIZE - SCALE_BITS) >> (Integer.SIZE - SCALE_BITS));
                         case INTERVAL ->
                             SqlType.of(kind, (short) modifier, Math.max(0, INTERVAL_MASKS.indexOf(modifier >> 16)));
                         default ->

@@ -78,6 +78,11 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
         }
     }
 
+    /** Returns whether an expression uses a key that some grouping set omits. */
+    boolean usesOmittedKey(Expr expr) {
+        return Exprs.contains(expr, part -> keys.contains(part) && !isConstant(part) && !isAlwaysGrouped(part));
+    }
+
     private static List<ImmutableBitSet> expand(
             GroupingElement element, Function<GroupingSet, ImmutableBitSet> columns) {
         if (element instanceof GroupingSet set) {

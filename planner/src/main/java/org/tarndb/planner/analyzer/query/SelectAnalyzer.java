@@ -1,5 +1,11 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -31,6 +37,8 @@ final class SelectAnalyzer {
     private final FromItem from;
     private final QueryCalls calls;
     private final SelectList outputs;
+    /** The positions of the output columns through which GROUP BY refers to each key. */
+    private final Map<Expr, Set<Integer>> groupedOutputs = new HashMap<>();
     private final SelectPipeline pipeline;
 
     SelectAnalyzer(Environment environment, Select select, FromItem from, List<@Nullable ColumnDef> targets) {
@@ -110,6 +118,16 @@ final class SelectAnalyzer {
 
     private Expr groupingKey(Expression node) {
         Expr key = outputs.groupingKey(node);
+        List<OutputColumn> columns = outputs.columns();
+        for (int i = 0; i < columns.size(); i++) {
+            boolean named = node instanceof ExactNumber position
+                    ? position.value().intValue() == i + 1
+                    : node instanceof ColumnReference column && column.name().isSimple() && column.name().last().text().equals(columns.get(i).label());
+            if (named && columns.get(i).expr().equals(key)) {
+                groupedOutputs.computeIfAbsent(key, unused -> new HashSet<>()).add(i);
+                break;
+            }
+        }
         for (BoundCall call : calls.usedBy(List.of(key))) {
             if (call.kind() != CallKind.SET_RETURNING) {
                 throw call.kind().notAllowedIn("GROUP BY", node);
@@ -119,6 +137,10 @@ final class SelectAnalyzer {
     }
 
     private void aggregate(Grouping grouping, List<Expr> needed) {
+        if (grouping.sets().size() > 1 && groupedOutputs.values().stream().anyMatch(positions -> positions.size() > 1)) {
+            // PostgreSQL treats them as separate keys.
+            throw StatementErrors.unsupported("grouping sets over output columns with equal expressions", select);
+        }
         for (BoundCall call : calls.ofKind(CallKind.GROUPING)) {
             if (!grouping.keys().containsAll(call.arguments())) {
                 throw errorAt(
@@ -135,6 +157,10 @@ final class SelectAnalyzer {
                         "aggregate functions are not allowed in a recursive query's recursive term");
             }
             if (call.overload().definition().kind() == FunctionDefinition.Kind.ORDERED_SET_AGGREGATE) {
+                if (call.arguments().stream().anyMatch(grouping::usesOmittedKey)) {
+                    // The aggregate reads its direct arguments from the input rows, where the key is not NULL.
+                    throw StatementErrors.unsupported("a direct argument that a grouping set omits", select);
+                }
                 needed.addAll(call.arguments());
             }
         }

@@ -61,7 +61,7 @@ final class DateTimeFunctions implements FunctionLibrary {
                 "Combines a date and a time.",
                 a -> plus(a, 1, Interval.ofMicros(a.integer(0))));
         d.scalar(
-                "+(date, timetz) -> timestamptz",
+                "+(date, timetz) -> timestamptz; timestamptz(date, timetz) -> timestamptz",
                 "Combines a date and a time.",
                 a -> atTime(a.integer(0), a.integer(1)));
         d.scalar(
