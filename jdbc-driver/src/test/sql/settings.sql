@@ -156,3 +156,16 @@ SHOW default_transaction_isolation;
 --> read uncommitted
 SHOW TRANSACTION ISOLATION LEVEL;
 --> read uncommitted
+
+-- Abbreviations of zones
+SET TIME ZONE -1.5;
+SELECT to_char(timestamptz '2020-01-01 00:00+00', 'TZ'), to_char(interval '-2 months', 'FMRM'), to_char(interval '-1 year', 'FMRM');
+--> -01:30|XI|I
+SET TIME ZONE 'UTC';
+SELECT (t || ' MSK')::timestamptz::text, (t::timestamptz AT TIME ZONE 'MSK')::text
+FROM unnest('{2011-03-26 23:30, 2011-03-27 02:30, 2012-07-01 00:00, 2014-10-26 00:30, 2014-10-26 01:30}'::text[]) AS t;
+--> 2011-03-26 20:30:00+00|2011-03-27 03:30:00
+--> 2011-03-26 22:30:00+00|2011-03-27 06:30:00
+--> 2012-06-30 20:00:00+00|2012-07-01 04:00:00
+--> 2014-10-25 20:30:00+00|2014-10-26 03:30:00
+--> 2014-10-25 22:30:00+00|2014-10-26 04:30:00

@@ -1,7 +1,6 @@
 package org.tarndb.planner.function;
 
 import java.util.function.ToLongFunction;
-import org.tarndb.storage.error.TarnException;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
@@ -9,6 +8,7 @@ import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.view.ReadView;
 

@@ -1,32 +1,30 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.function.SessionInfo;
-import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.analyzer.DomainBinder;
-import org.tarndb.planner.analyzer.TypeNames;
-import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.parser.ast.expression.Cast;
-import org.tarndb.parser.SqlParser;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.analyzer.query.PlanContext;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.deparse.Deparser;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -36,6 +34,8 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.sequence.Sequences;
@@ -123,7 +123,8 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     @Override
     public @Nullable TarnException inputError(String text, String typeName, EvaluationContext context) {
-        if (!(new SqlParser().parseExpression("NULL::" + typeName) instanceof Cast cast) || cast.operand() instanceof Cast) {
+        if (!(new SqlParser().parseExpression("NULL::" + typeName) instanceof Cast cast)
+                || cast.operand() instanceof Cast) {
             throw new TarnException(ErrorCode.SYNTAX_ERROR, "invalid type name \"" + typeName + "\"");
         }
         SessionInfo info = context.session();

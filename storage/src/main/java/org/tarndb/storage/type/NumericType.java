@@ -14,7 +14,9 @@ final class NumericType extends SqlType {
 
     NumericType(int precision, int scale) {
         super(TypeKind.DECIMAL, precision, scale);
-        if (precision == 0 || precision > MAX_DECIMAL_PRECISION || Math.abs(scale) > (precision == UNSPECIFIED ? 0 : MAX_DECIMAL_PRECISION)) {
+        if (precision == 0
+                || precision > MAX_DECIMAL_PRECISION
+                || Math.abs(scale) > (precision == UNSPECIFIED ? 0 : MAX_DECIMAL_PRECISION)) {
             throw new IllegalArgumentException("invalid type numeric(" + precision + "," + scale + ")");
         }
         this.compact = precision != UNSPECIFIED && precision <= MAX_COMPACT_DIGITS && scale >= 0 && scale <= precision;

@@ -155,9 +155,12 @@ public final class TimeZones {
             }
         }
         if (abbreviation.equals("msk")) {
-            ZoneId moscow = ZoneId.of("Europe/Moscow");
-            if (moscow.getRules().getStandardOffset(time).equals(ZoneOffset.ofHours(4))) {
-                return moscow; // From 2011 to 2014.
+            // MSK meant +04 from 2011 to 2014, including the hour that was skipped when it began.
+            int year = time.atOffset(ZoneOffset.UTC).getYear();
+            if (year >= 2011 && year <= 2014) {
+                return year == 2014 || time.isBefore(Instant.parse("2011-03-27T02:00:00Z"))
+                        ? ZoneId.of("Europe/Moscow")
+                        : ZoneOffset.ofHours(4);
             }
         }
         return ABBREVIATIONS.get(abbreviation);
@@ -193,6 +196,9 @@ public final class TimeZones {
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             "the abbreviation of time zone " + id + " at this time is not supported")
                     .withHint("Use the pattern OF instead of TZ.");
+        }
+        if (time.getZone() instanceof ZoneOffset offset && offset.getTotalSeconds() % 3600 != 0) {
+            return offset.getId();
         }
         String name = time.getZone().equals(ZoneOffset.UTC)
                 ? "UTC"

@@ -154,7 +154,10 @@ public final class TypeOids {
                     ? type
                     : switch (kind) {
                         case CHAR, VARCHAR -> SqlType.of(kind, modifier - HEADER, 0);
-                        case DECIMAL -> SqlType.decimal((modifier - HEADER) >> 16, (modifier - HEADER) << (Integer.SIZE - SCALE_BITS) >> (Integer.SIZE - SCALE_BITS));
+                        case DECIMAL ->
+                            SqlType.decimal(
+                                    (modifier - HEADER) >> 16,
+                                    (modifier - HEADER) << (Integer.SIZE - SCALE_BITS) >> (Integer.SIZE - SCALE_BITS));
                         case INTERVAL ->
                             SqlType.of(kind, (short) modifier, Math.max(0, INTERVAL_MASKS.indexOf(modifier >> 16)));
                         default ->

@@ -45,7 +45,10 @@ public enum FileType {
             case REAL -> FLOAT;
             case DOUBLE_PRECISION -> DOUBLE;
             case DECIMAL ->
-                type.precision() != SqlType.UNSPECIFIED && type.precision() <= MAX_DECIMAL_PRECISION && type.scale() >= 0 && type.scale() <= type.precision()
+                type.precision() != SqlType.UNSPECIFIED
+                                && type.precision() <= MAX_DECIMAL_PRECISION
+                                && type.scale() >= 0
+                                && type.scale() <= type.precision()
                         ? DECIMAL
                         : FORMATTED;
             case CHAR, VARCHAR, TEXT -> STRING;

@@ -1,17 +1,15 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.analyzer.OutputColumn;
-import org.tarndb.parser.ast.expression.ColumnReference;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.Map;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal.ExactNumber;
 import org.tarndb.parser.ast.query.LockClause;
@@ -20,6 +18,8 @@ import org.tarndb.parser.ast.query.QueryExpression.RowLimit;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.LockClauses;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.query.AnalyzedQuery.Source;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
@@ -39,6 +39,7 @@ final class SelectAnalyzer {
     private final SelectList outputs;
     /** The positions of the output columns through which GROUP BY refers to each key. */
     private final Map<Expr, Set<Integer>> groupedOutputs = new HashMap<>();
+
     private final SelectPipeline pipeline;
 
     SelectAnalyzer(Environment environment, Select select, FromItem from, List<@Nullable ColumnDef> targets) {
@@ -122,7 +123,9 @@ final class SelectAnalyzer {
         for (int i = 0; i < columns.size(); i++) {
             boolean named = node instanceof ExactNumber position
                     ? position.value().intValue() == i + 1
-                    : node instanceof ColumnReference column && column.name().isSimple() && column.name().last().text().equals(columns.get(i).label());
+                    : node instanceof ColumnReference column
+                            && column.name().isSimple()
+                            && column.name().last().text().equals(columns.get(i).label());
             if (named && columns.get(i).expr().equals(key)) {
                 groupedOutputs.computeIfAbsent(key, unused -> new HashSet<>()).add(i);
                 break;
@@ -137,7 +140,8 @@ final class SelectAnalyzer {
     }
 
     private void aggregate(Grouping grouping, List<Expr> needed) {
-        if (grouping.sets().size() > 1 && groupedOutputs.values().stream().anyMatch(positions -> positions.size() > 1)) {
+        if (grouping.sets().size() > 1
+                && groupedOutputs.values().stream().anyMatch(positions -> positions.size() > 1)) {
             // PostgreSQL treats them as separate keys.
             throw StatementErrors.unsupported("grouping sets over output columns with equal expressions", select);
         }

@@ -101,8 +101,11 @@ final class BinaryFunctions implements FunctionLibrary {
     }
 
     private static void conversions(Declarations d) {
-        d.scalar("int2send(smallint) -> bytea; int4send(integer) -> bytea; int8send(bigint) -> bytea;" + " float4send(real) -> bytea; float8send(float8) -> bytea",
-                "Big-endian binary form.", a -> a.type(0).encode(a.value(0)));
+        d.scalar(
+                "int2send(smallint) -> bytea; int4send(integer) -> bytea; int8send(bigint) -> bytea;"
+                        + " float4send(real) -> bytea; float8send(float8) -> bytea",
+                "Big-endian binary form.",
+                a -> a.type(0).encode(a.value(0)));
         d.scalar(
                 "encode(bytea, format text) -> text",
                 "Encodes as `base64`, `escape` or `hex`.",

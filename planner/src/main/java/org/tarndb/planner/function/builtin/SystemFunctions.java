@@ -1,10 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
 import java.util.List;
-import java.util.stream.Stream;
-import java.util.Arrays;
-import org.tarndb.storage.type.TypeOids;
-import org.tarndb.storage.type.NamedOid;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -55,13 +51,25 @@ final class SystemFunctions implements FunctionLibrary {
         d.scalar("pg_typeof(T) -> regtype for any, unknown", "Type of the argument.", SystemFunctions::typeOf)
                 .stable()
                 .neverNull();
-        d.scalar("pg_input_is_valid(text, type text) -> boolean", "Whether text is valid input for a type.", a -> inputError(a) == null).stable();
-        d.setReturning("pg_input_error_info(text, type text) -> table(message text, detail text, hint text, sql_error_code text)",
-                "Returns the error for invalid input, or a row of nulls.",
-                a -> {
-                    TarnException e = inputError(a);
-                    return List.<@Nullable Object[]>of(e == null ? new Object[4] : new @Nullable Object[] {e.primaryMessage(), e.detail(), e.hint(), e.sqlState()}).iterator();
-                }).stable();
+        d.scalar(
+                        "pg_input_is_valid(text, type text) -> boolean",
+                        "Whether text is valid input for a type.",
+                        a -> inputError(a) == null)
+                .stable();
+        d.setReturning(
+                        "pg_input_error_info(text, type text) -> table(message text, detail text, hint text, sql_error_code text)",
+                        "Returns the error for invalid input, or a row of nulls.",
+                        a -> {
+                            TarnException e = inputError(a);
+                            return List.<@Nullable Object[]>of(
+                                            e == null
+                                                    ? new Object[4]
+                                                    : new @Nullable Object[] {
+                                                        e.primaryMessage(), e.detail(), e.hint(), e.sqlState()
+                                                    })
+                                    .iterator();
+                        })
+                .stable();
     }
 
     private static @Nullable TarnException inputError(Arguments a) {

@@ -222,7 +222,12 @@ public final class DateTimeTemplate {
                 case "DAY" -> name(token, calendar().getDayOfWeek().name(), NAME_WIDTH);
                 case "DY" -> name(token, calendar().getDayOfWeek().name().substring(0, 3), 3);
                 case "RM" ->
-                    year == 0 && month == 0 ? "" : name(token, Spelling.roman(Math.floorMod(month - 1, 12) + 1), 4);
+                    year == 0 && month == 0
+                            ? ""
+                            : name(
+                                    token,
+                                    Spelling.roman(month > 0 ? month : month < 0 ? 13 + month : year < 0 ? 1 : 12),
+                                    4);
                 case "TZ" -> zoned == null ? "" : Spelling.inCaseOf(token.text, TimeZones.abbreviation(zoned));
                 case "TZH" -> offset(2).substring(0, 3);
                 case "OF" -> offset(token.padded ? 2 : 1);

@@ -280,8 +280,11 @@ public final class LogicalRules {
         public void onMatch(RelOptRuleCall call) {
             // Calcite fails on a semi join whose left input has no columns.
             if (Rels.width(call.rels[0]) > 0) {
-            perform(call, call.rels[0] instanceof LogicalFilter filter ? filter : null, call.rel(call.rels.length - 1));
-}
+                perform(
+                        call,
+                        call.rels[0] instanceof LogicalFilter filter ? filter : null,
+                        call.rel(call.rels.length - 1));
+            }
         }
 
         @Override
