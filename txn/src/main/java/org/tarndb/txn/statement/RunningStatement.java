@@ -448,13 +448,16 @@ public final class RunningStatement {
 
     /** Throws OBJECT_IN_USE if an enclosing statement is using a table or has checks pending for it (rule N6). */
     public void requireUnusedByOuter(long tableId) {
-        StatementFrame frame = transaction.frame();
-        if (!allowsOuterUse
-                && (transaction.tablesOfCallers.test(tableId) || (frame != null && frame.isUsedByOuter(tableId)))) {
+        if (!allowsOuterUse && isUsedByOuter(tableId)) {
             throw new TarnException(
                     ErrorCode.OBJECT_IN_USE,
                     "cannot alter a table that is being used by active queries in this session");
         }
+    }
+
+    boolean isUsedByOuter(long tableId) {
+        StatementFrame frame = transaction.frame();
+        return transaction.tablesOfCallers.test(tableId) || (frame != null && frame.isUsedByOuter(tableId));
     }
 
     /** Takes locks for a change that an enclosing statement can ignore, which is exempt from rule N6. */

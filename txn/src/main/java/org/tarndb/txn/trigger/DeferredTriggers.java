@@ -1,5 +1,6 @@
 package org.tarndb.txn.trigger;
 
+import org.tarndb.storage.codec.LargeValue;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -174,7 +175,7 @@ public record DeferredTriggers(RunningStatement statement) {
                 || (row != null
                         && row != WriteSet.DELETED
                         && table.layout()
-                                .sameVersion(row, statement.transaction().stamp(table, row, writer)))) {
+                                .sameVersion(row, statement.transaction().stamp(table, LargeValue.detachAll(row), writer)))) {
             check.run(table, constraint, key, rowKey);
         }
     }
