@@ -102,6 +102,9 @@ final class ExpectedTokens {
         }
         List<String> words = new ArrayList<>();
         IntervalSet rest = collapseNames(expected, words).subtract(ALWAYS_POSSIBLE);
+        if (rest.contains(TarnLexer.ONLY)) { // A value such as CURRENT_DATE is rarely the missing table.
+            rest = rest.subtract(firstTokens(TarnParser.RULE_tableValue));
+        }
         boolean afterOperand = expected.contains(TarnLexer.PLUS);
         addAll(words, afterOperand ? rest.subtract(OPERATORS) : rest);
         return join(words.size() > MAX_ALTERNATIVES ? words.subList(0, MAX_ALTERNATIVES) : words);

@@ -228,7 +228,7 @@ final class QueryProcessor {
         }
         Portal portal = remote.bind("", statement, new Parameters(0), ALL_TEXT);
         start(portal, last, false);
-        if (!statement.columns().isEmpty()) {
+        if (statement.returnsRows()) {
             describeRows(statement, ALL_TEXT);
         }
         return portal.tag(sendRows(portal, Long.MAX_VALUE));
@@ -317,7 +317,7 @@ final class QueryProcessor {
 
     private void describeRows(NamedStatement statement, IntPredicate binary) throws IOException {
         List<ResultColumn> columns = statement.columns();
-        if (columns.isEmpty()) {
+        if (!statement.returnsRows()) {
             out.begin('n').end();
             return;
         }

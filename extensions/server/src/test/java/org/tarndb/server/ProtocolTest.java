@@ -74,6 +74,12 @@ class ProtocolTest {
     }
 
     @Test
+    void describesRowsWithoutColumns() throws IOException {
+        assertEquals("T() D() C(SELECT 1) Z(I)", client.query("SELECT"));
+        assertEquals("T() C(SELECT 0) Z(I)", client.query("SELECT FROM t"));
+    }
+
+    @Test
     void reportsSettingsAndTheirChanges() throws IOException {
         Map.of(
                         "client_encoding",

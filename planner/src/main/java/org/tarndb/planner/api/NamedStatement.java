@@ -11,6 +11,9 @@ public interface NamedStatement {
     /** Returns the result columns, which are empty if the statement returns no rows. */
     List<ResultColumn> columns();
 
+    /** Returns whether the statement returns rows. Those of {@code SELECT FROM t} have no columns. */
+    boolean returnsRows();
+
     List<SqlType> parameterTypes();
 
     /** Returns the declared or inferred type OID of a 0-based parameter. */

@@ -11,6 +11,7 @@ import org.tarndb.planner.api.NamedStatement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
@@ -128,6 +129,12 @@ final class DefaultNamedStatement implements NamedStatement {
     @Override
     public List<ResultColumn> columns() {
         return prepared == null ? List.of() : prepared.columns();
+    }
+
+    @Override
+    public boolean returnsRows() {
+        return prepared != null
+                && (prepared.kind() == StatementKind.QUERY || !columns().isEmpty());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.tarndb.txn.trigger;
 
-import org.tarndb.storage.codec.LargeValue;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.StoreEditor;
@@ -175,7 +175,9 @@ public record DeferredTriggers(RunningStatement statement) {
                 || (row != null
                         && row != WriteSet.DELETED
                         && table.layout()
-                                .sameVersion(row, statement.transaction().stamp(table, LargeValue.detachAll(row), writer)))) {
+                                .sameVersion(
+                                        row,
+                                        statement.transaction().stamp(table, LargeValue.detachAll(row), writer)))) {
             check.run(table, constraint, key, rowKey);
         }
     }
