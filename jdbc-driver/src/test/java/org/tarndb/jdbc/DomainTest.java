@@ -79,7 +79,7 @@ class DomainTest {
         statement.execute("ALTER DOMAIN positive ADD CONSTRAINT even CHECK (VALUE % 2 = 0) NOT VALID");
         List<String> dump = query("SHOW CREATE DATABASE");
         assertEquals(
-                "ALTER DOMAIN public.positive ADD CONSTRAINT even CHECK (VALUE % 2 = 0) NOT VALID;",
+                "ALTER DOMAIN public.positive ADD CONSTRAINT even CHECK (value % 2 = 0) NOT VALID;",
                 dump.get(dump.indexOf("COPY public.t (a, p) FROM stdin;") + 1));
     }
 

@@ -198,7 +198,8 @@ class FrameworkFeaturesTest {
         assertEquals(
                 List.of("text", "text", "int4"), column(metadata.getFunctionColumns(null, null, "repeat", null), 7));
         assertEquals(
-                List.of("$1", "key", "value"), column(metadata.getFunctionColumns(null, null, "json_each", "%"), 4));
+                List.of("from_json", "key", "value"),
+                column(metadata.getFunctionColumns(null, null, "json_each", "%"), 4));
         assertTrue(List.of(metadata.getSQLKeywords().split(",", -1))
                 .containsAll(List.of("ANALYSE", "CONCURRENTLY", "ILIKE", "VERBOSE")));
     }

@@ -63,7 +63,7 @@ class IdentifierFoldingTest {
     @Test
     void generatesLowerCaseConstraintNames() throws SQLException {
         assertEquals(
-                List.of("orders_pkey", "orders_note_key", "orders_id_check"),
+                List.of("orders_pkey", "orders_note_key", "orders_id_check", "orders_id_not_null"),
                 values("SELECT CONSTRAINT_NAME FROM INFORMATION_SCHEMA.TABLE_CONSTRAINTS"));
     }
 

@@ -115,6 +115,6 @@ class VerifierTest {
     @Test
     void detectsMissingIndex() throws Exception {
         target.execute("DROP INDEX tarn_demo.orders_reference");
-        assertProblems("orders_reference is not used", "CHECK TABLE checked 4 objects, expected 5");
+        assertProblems("orders_reference is not used", "CHECK TABLE checked 5 objects, expected 6");
     }
 }

@@ -141,6 +141,8 @@ class SortAndSetTest {
                 "VARBIT",
                 "JSON",
                 "JSONB",
+                "JSONPATH",
+                "EXTENSION",
                 "ENUM",
                 "ARRAY",
                 "ROW",

@@ -38,7 +38,6 @@ import org.jooq.Sequence;
 import org.jooq.Table;
 import org.jooq.conf.Settings;
 import org.jooq.conf.StatementType;
-import org.jooq.exception.DataAccessException;
 import org.jooq.exception.IntegrityConstraintViolationException;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
@@ -287,10 +286,7 @@ class JooqTest {
                 select(DSL.jsonbArrayAgg(ID).orderBy(ID).cast(String.class)).from(BOOK));
         Field<JSONB> document = val(JSONB.jsonb("{\"a\": [7]}"));
         expect("7", DSL.jsonbGetElementAsText(DSL.jsonbGetAttribute(document, "a"), 0));
-        assertEquals(
-                "0A000",
-                assertThrows(DataAccessException.class, () -> sql.fetchValue(DSL.jsonbKeys(document)))
-                        .sqlState());
+        expect("[\"a\"]", DSL.jsonbKeys(document).cast(String.class));
     }
 
     @Test
