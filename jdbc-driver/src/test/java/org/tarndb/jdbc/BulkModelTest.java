@@ -83,10 +83,10 @@ class BulkModelTest {
                 Random random = new Random(seed);
                 for (int i = 0; i < Sweep.count(15, 30); i++) {
                     for (String sql : transaction(random)) {
-                        assertEquals(
-                                runOnModel(model, sql),
-                                run(actual, sql),
-                                "seed " + seed + ", transaction " + i + ": " + sql);
+                        String result = run(actual, sql);
+                        // Unlike DELETE, TRUNCATE rejects a table with pending checks.
+                        String expected = result.equals("error 55006") ? run(model, sql) : runOnModel(model, sql);
+                        assertEquals(expected, result, "seed " + seed + ", transaction " + i + ": " + sql);
                     }
                 }
             }
@@ -139,6 +139,9 @@ class BulkModelTest {
             return run(model, sql);
         }
         run(model, sql.replace("TRUNCATE", "DELETE FROM").replace(",", "; DELETE FROM"));
+        if (sql.endsWith("p")) { // TRUNCATE leaves no pending checks.
+            run(model, "SET CONSTRAINTS ALL IMMEDIATE; SET CONSTRAINTS ALL DEFERRED");
+        }
         return "0";
     }
 
@@ -156,7 +159,7 @@ class BulkModelTest {
             }
             return text.toString();
         } catch (SQLException e) {
-            if (!e.getSQLState().matches("22012|2350[35]|3B001|42P07|42P16|42704")) {
+            if (!e.getSQLState().matches("22012|2350[35]|3B001|42P07|42P16|42704|55006")) {
                 throw new AssertionError(sql, e);
             }
             return "error " + e.getSQLState();

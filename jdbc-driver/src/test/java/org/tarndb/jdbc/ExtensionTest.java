@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -146,7 +147,11 @@ class ExtensionTest {
             run(connection, TRIPS);
             try (Stream<Path> files = Files.walk(closed)) {
                 for (Path file : files.toList()) {
-                    Files.copy(file, crashed.resolve(closed.relativize(file)));
+                    try {
+                        Files.copy(file, crashed.resolve(closed.relativize(file)));
+                    } catch (NoSuchFileException e) {
+                        // A background thread has deleted an unused run.
+                    }
                 }
             }
         }

@@ -118,7 +118,7 @@ class DatabasesTest {
                                 admin,
                                 "SELECT datname FROM pg_stat_activity WHERE usename = 'd_owner' AND datid = (SELECT oid FROM pg_database WHERE datname = 'd_app') LIMIT 1"));
             }
-            assertState("42P01", () -> run(admin, "TABLE t"));
+            assertState("42P01", () -> run(admin, "SELECT nextval('t_id_seq')"));
             run(admin, "CREATE DATABASE d_copy TEMPLATE d_app");
             assertEquals("2", server.in("d_copy", "INSERT INTO t DEFAULT VALUES RETURNING id"));
             assertEquals("1", server.in("d_app", "TABLE t"));

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -165,14 +164,19 @@ class TarnAutoConfigurationTest {
 
     @Test
     @Tag("slow")
-    void leavesPersistentDatabaseUninitializedAndClosesIt(@TempDir Path directory) throws IOException {
+    void leavesPersistentDatabaseUninitializedAndClosesIt(@TempDir Path directory) throws Exception {
         Set<Thread> before = tarnThreads();
         try (ConfigurableApplicationContext context =
                 SpringApplication.run(TestApplication.class, "--spring.datasource.url=jdbc:tarn:" + directory)) {
             assertEquals(List.of(), context.getBean(JdbcTemplate.class).queryForList("SHOW TABLES"));
             assertFalse(before.containsAll(tarnThreads()));
         }
-        assertTrue(before.containsAll(tarnThreads()));
+        for (Thread thread : tarnThreads()) {
+            if (!before.contains(thread)) {
+                thread.join(60_000); // A thread is still alive for a moment after its task has ended.
+                assertFalse(thread.isAlive(), thread::getName);
+            }
+        }
         try (FileChannel file = FileChannel.open(directory.resolve("tarn.lock"), StandardOpenOption.WRITE)) {
             assertNotNull(file.tryLock());
         }

@@ -352,7 +352,9 @@ final class SessionSettings {
     void setDefault(String name, String value) {
         set(name, value);
         Parameter parameter = require(name);
-        parameters.put(name, new Parameter(value, parameter.getter, parameter.saver, parameter.setter));
+        // A partial DateStyle such as "ISO" would keep the current field order at RESET.
+        String complete = name.equals("datestyle") ? dateStyle() : value;
+        parameters.put(name, new Parameter(complete, parameter.getter, parameter.saver, parameter.setter));
     }
 
     /** Restores all defaults, including those that RESET ALL keeps. */
