@@ -172,7 +172,8 @@ class TarnAutoConfigurationTest {
             assertFalse(before.containsAll(tarnThreads()));
         }
         for (Thread thread : tarnThreads()) {
-            if (!before.contains(thread)) {
+            // The pools of other tests' cached contexts can start threads meanwhile.
+            if (thread.getName().contains(directory.getFileName().toString())) {
                 thread.join(60_000); // A thread is still alive for a moment after its task has ended.
                 assertFalse(thread.isAlive(), thread::getName);
             }
