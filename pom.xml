@@ -121,7 +121,7 @@
     <!-- Only Linux has this option. It saves page faults, which are expensive in a virtual machine. -->
     <test.huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.huge.pages>
     <!-- JUnit tags that the default build excludes. See CONTRIBUTING.md. -->
-    <test.excluded.groups>nightly | interop | slow</test.excluded.groups>
+    <test.excluded.groups>nightly | interop | slow | application</test.excluded.groups>
     <test.groups/>
     <test.extended>false</test.extended>
     <!-- The time limit for a test that has no @Timeout. -->
@@ -625,7 +625,7 @@
           <artifactId>pitest-maven</artifactId>
           <version>1.30.2</version>
           <configuration>
-            <excludedGroups>nightly,interop,slow</excludedGroups>
+            <excludedGroups>nightly,interop,slow,application</excludedGroups>
             <failWhenNoMutations>false</failWhenNoMutations>
             <parseSurefireConfig>false</parseSurefireConfig>
             <additionalClasspathElements>${project.basedir}/src/test/services</additionalClasspathElements>
@@ -802,7 +802,7 @@
         <module>testing/lincheck</module>
       </modules>
       <properties>
-        <test.excluded.groups>interop | slow</test.excluded.groups>
+        <test.excluded.groups>interop | slow | application</test.excluded.groups>
         <test.timeout>8h</test.timeout>
         <test.jit.level>4</test.jit.level>
       </properties>
@@ -823,9 +823,19 @@
     <profile>
       <id>extended</id>
       <properties>
-        <test.excluded.groups>nightly</test.excluded.groups>
+        <test.excluded.groups>nightly | application</test.excluded.groups>
         <test.groups>interop | slow | both-tiers</test.groups>
         <test.extended>true</test.extended>
+      </properties>
+    </profile>
+    <!-- Runs whole applications, which testing/install-programs installs on request. -->
+    <profile>
+      <id>applications</id>
+      <properties>
+        <test.excluded.groups>nightly</test.excluded.groups>
+        <test.groups>application</test.groups>
+        <test.extended>true</test.extended>
+        <test.timeout>20m</test.timeout>
       </properties>
     </profile>
     <!-- Attaches source and Javadoc jars. -->

@@ -225,8 +225,8 @@ class CatalogClientsTest {
                     print(t.oid, t.array_oid, t.regtype, TypeInfo.fetch(c, 'absent'), enum.EnumInfo.fetch(c, 'mood').labels)
                 """;
         assertEquals(
-                ExternalPrograms.run("psycopg-python", "-c", script, address(postgresUrl())),
-                ExternalPrograms.run("psycopg-python", "-c", script, address(tarnUrl())));
+                ExternalPrograms.run("clients-python", "-c", script, address(postgresUrl())),
+                ExternalPrograms.run("clients-python", "-c", script, address(tarnUrl())));
     }
 
     private String tarnUrl() {

@@ -113,7 +113,7 @@ class ExternalClientsTest {
 
     @Test
     void psycopgWorks() throws IOException {
-        assertEquals(List.of("ok"), ExternalPrograms.run("psycopg-python", "src/test/python/client.py", address));
+        assertEquals(List.of("ok"), ExternalPrograms.run("clients-python", "src/test/python/client.py", address));
     }
 
     @Test
