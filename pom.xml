@@ -123,6 +123,7 @@
     <!-- JUnit tags that the default build excludes. See CONTRIBUTING.md. -->
     <test.excluded.groups>nightly | interop | slow | application</test.excluded.groups>
     <test.groups/>
+    <test.shaded.groups>shaded-jar</test.shaded.groups>
     <test.extended>false</test.extended>
     <!-- The time limit for a test that has no @Timeout. -->
     <test.timeout>5m</test.timeout>
@@ -667,14 +668,12 @@
   </build>
 
   <profiles>
-    <!-- Enforcer, Error Prone, NullAway and the format check. Active unless -DskipLint is given. -->
+    <!-- Enforcer, Error Prone, NullAway, the format check, and every SQL script on the shaded jar. -->
     <profile>
-      <id>lint</id>
-      <activation>
-        <property>
-          <name>!skipLint</name>
-        </property>
-      </activation>
+      <id>strict</id>
+      <properties>
+        <test.shaded.groups>shaded-jar | shaded-jar-strict</test.shaded.groups>
+      </properties>
       <build>
         <plugins>
           <plugin>

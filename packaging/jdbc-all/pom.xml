@@ -214,7 +214,7 @@
             <include>**/*IT.java</include>
             <include>**/SqlScriptTest.java</include>
           </includes>
-          <groups>shaded-jar</groups>
+          <groups>${test.shaded.groups}</groups>
           <workingDirectory>${project.basedir}/../../jdbc-driver</workingDirectory>
         </configuration>
       </plugin>

@@ -63,7 +63,7 @@ public class SqlScriptTest {
 
     @ParameterizedTest
     @MethodSource("scripts")
-    @Tag("shaded-jar")
+    @Tag("shaded-jar-strict")
     void returnsExpectedResults(String name) throws Exception {
         String url = ExternalPrograms.ENABLED
                 ? createPostgresDatabase(name)
