@@ -10,6 +10,18 @@ alterUser
     : ALTER (USER | ROLE) userName (RENAME TO identifier | WITH? userOption+)
     ;
 
+alterUserSetting
+    : ALTER (USER | ROLE) (userName | ALL) (IN DATABASE identifier)? defaultSetting
+    ;
+
+defaultSetting
+    : setVariable | setTimeZone | setRole | resetVariable
+    ;
+
+commentOnShared
+    : COMMENT ON (DATABASE | ROLE) identifier IS (STRING | NULL_)
+    ;
+
 // As in PostgreSQL, attributes such as SUPERUSER are not keywords.
 userOption
     : ENCRYPTED? PASSWORD (STRING | NULL_)
@@ -33,7 +45,7 @@ membershipOption
 databaseStatement
     : CREATE DATABASE identifier WITH? databaseOption*                                          # createDatabase
     | ALTER DATABASE identifier
-        (RENAME TO userName | OWNER TO userName | setVariable | setTimeZone | resetVariable | WITH? databaseOption+)
+        (RENAME TO userName | OWNER TO userName | defaultSetting | WITH? databaseOption+)
                                                                                                 # alterDatabase
     | DROP DATABASE ifExists? identifier (WITH? LPAREN FORCE RPAREN)?                           # dropDatabase
     ;

@@ -154,6 +154,7 @@ class ClusterTest {
         assertFails("0A000", "", () -> cluster.run(leader, "CREATE INDEX ON g (lies(n))"));
         assertFails(
                 "0A000", "", () -> cluster.run(leader, "CREATE OR REPLACE FUNCTION twice(n int) RETURNS int RETURN n"));
+        assertFails("0A000", "supports only the database", () -> cluster.run(leader, "CREATE DATABASE other"));
         cluster.run(leader, "INSERT INTO g VALUES (2)");
         String drawn = "SELECT sum(drawn) FROM g WHERE twice(n) IN (2, 4)";
         assertEquals(cluster.run(leader, "SELECT sum(drawn) FROM g"), cluster.run(follower, drawn));

@@ -89,6 +89,7 @@ class DatabasesTest {
                     admin,
                     "CREATE DATABASE d_app WITH OWNER = d_owner ENCODING 'utf8' TEMPLATE template0 CONNECTION LIMIT 1");
             run(admin, "ALTER DATABASE d_app SET search_path TO extra, public");
+            settingsAndComments(server, admin);
             assertState("42P04", () -> run(admin, "CREATE DATABASE d_app"));
             assertState("3D000", () -> run(admin, "CREATE DATABASE d_x TEMPLATE d_none"));
             assertState("42704", () -> run(admin, "CREATE DATABASE d_x OWNER d_none"));
@@ -159,16 +160,61 @@ class DatabasesTest {
         }
     }
 
+    private static void settingsAndComments(Connector server, Connection admin) throws SQLException {
+        run(admin, "CREATE DATABASE d_set TEMPLATE template0 ENCODING 'unicode' LC_COLLATE 'C' LC_CTYPE 'C'");
+        run(admin, "CREATE ROLE d_group; CREATE USER d_member IN ROLE d_group PASSWORD '" + TestServer.PASSWORD + "'");
+        run(admin, """
+                ALTER ROLE ALL IN DATABASE d_set SET a.x = 'database'; ALTER DATABASE d_set SET a.y = 'database';
+                ALTER DATABASE d_set SET a.z = 'database'; ALTER ROLE d_member SET a.y = 'role';
+                ALTER USER d_member SET a.z TO 'role'; ALTER ROLE d_member IN DATABASE d_set SET a.z = 'both';
+                ALTER ROLE d_member SET session_replication_role = replica; ALTER ROLE d_member SET ROLE d_group;
+                COMMENT ON DATABASE d_set IS 'it''s mine'; COMMENT ON ROLE d_group IS 'staff'""");
+        String show =
+                "SELECT current_user, current_setting('a.x', true), current_setting('a.y'), current_setting('a.z'),"
+                        + " current_setting('session_replication_role')";
+        try (Connection member = server.connect("d_set", "d_member")) {
+            assertEquals("d_group,database,role,both,replica", run(member, show));
+            run(member, "SET a.z = 1; SET ROLE NONE; RESET ALL");
+            assertEquals("d_member,database,role,both,replica", run(member, show));
+            for (String sql : List.of(
+                    "ALTER ROLE d_group SET work_mem = 100",
+                    "ALTER ROLE d_member SET a.x = 1",
+                    "ALTER ROLE d_member SET session_replication_role = replica",
+                    "ALTER ROLE d_member RESET session_replication_role",
+                    "ALTER ROLE ALL IN DATABASE d_set RESET ALL",
+                    "COMMENT ON DATABASE d_set IS NULL",
+                    "COMMENT ON ROLE d_member IS 'me'")) {
+                assertState("42501", () -> run(member, sql));
+            }
+            assertState("3D000", () -> run(member, "ALTER ROLE d_member IN DATABASE d_none RESET ALL"));
+            assertState("22023", () -> run(member, "ALTER ROLE d_member SET work_mem = 'much'"));
+            run(member, "ALTER ROLE CURRENT_USER RESET ALL; ALTER ROLE d_member SET TIME ZONE 'Asia/Tokyo'");
+        }
+        assertEquals(
+                "TimeZone=Asia/Tokyo,a.y=role,a.z=role,session_replication_role=replica",
+                run(admin, "SELECT unnest(rolconfig) FROM pg_roles WHERE rolname = 'd_member' ORDER BY 1"));
+        assertEquals(
+                "it's mine,staff",
+                server.in(
+                        "d_set",
+                        "SELECT shobj_description(oid, 'pg_database'), (SELECT description FROM pg_shdescription WHERE objoid ="
+                                + " 'd_group'::regrole) FROM pg_database WHERE datname = 'd_set'"));
+        run(admin, "DROP DATABASE d_set");
+        assertEquals("0", run(admin, "SELECT setdatabase FROM pg_db_role_setting WHERE setrole = 'd_member'::regrole"));
+        run(admin, "DROP ROLE d_member, d_group");
+    }
+
     @Test
     @Tag("slow")
     void rejectsDatabaseInUseAndOtherLocales() throws SQLException {
         try (TestServer server = new TestServer()) {
-            server.run("CREATE DATABASE app");
+            server.run("CREATE DATABASE app LC_COLLATE 'C' LC_CTYPE 'en_US.UTF-8'");
             try (Connection client = overNetwork("" + server.port).connect("app", "tarn")) {
                 assertState("55006", () -> server.run("DROP DATABASE app"));
                 for (String sql : List.of(
                         "CREATE DATABASE x ENCODING 'LATIN1'",
                         "CREATE DATABASE x LC_COLLATE 'en_US.UTF-8'",
+                        "CREATE DATABASE x LOCALE 'C'",
                         "DROP DATABASE tarn")) {
                     assertState("0A000", () -> run(client, sql));
                 }

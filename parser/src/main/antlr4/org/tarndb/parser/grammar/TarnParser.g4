@@ -52,6 +52,8 @@ statement
     | createSchema
     | createUser
     | alterUser
+    | alterUserSetting
+    | commentOnShared
     | dropUser
     | alterOwner
     | reassignOwned

@@ -4,10 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -138,17 +136,35 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitAlterDatabase(TarnParser.AlterDatabaseContext context) {
-        Statement setting = Stream.of(context.setVariable(), context.setTimeZone(), context.resetVariable())
-                .filter(Objects::nonNull)
-                .findFirst()
-                .map(set -> set.accept(new StatementBuilder(builders)))
-                .orElse(null);
         return new DatabaseStatement.AlterDatabase(
                 word(context.identifier()),
                 context.RENAME() == null ? null : word(context.userName()),
                 context.OWNER() == null ? null : word(context.userName()),
-                (SetVariable) setting,
+                context.defaultSetting() == null ? null : setting(context.defaultSetting()),
                 options(context.databaseOption()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitAlterUserSetting(TarnParser.AlterUserSettingContext context) {
+        return new DatabaseStatement.AlterUserSetting(
+                context.userName() == null ? null : word(context.userName()),
+                names.optional(context.identifier()),
+                setting(context.defaultSetting()),
+                source.position(context));
+    }
+
+    private SetVariable setting(TarnParser.DefaultSettingContext context) {
+        return (SetVariable)
+                context.getChild(0).accept(context.setRole() == null ? new StatementBuilder(builders) : this);
+    }
+
+    @Override
+    public Statement visitCommentOnShared(TarnParser.CommentOnSharedContext context) {
+        return new DatabaseStatement.CommentOnShared(
+                context.ROLE() != null,
+                word(context.identifier()),
+                context.STRING() == null ? "" : LiteralBuilder.unquote(context.STRING()),
                 source.position(context));
     }
 

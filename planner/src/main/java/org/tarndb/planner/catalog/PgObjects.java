@@ -60,6 +60,8 @@ public final class PgObjects {
 
     public static final long PG_CATALOG_OID = 11;
     public static final long PG_CLASS_OID = 1259;
+    public static final long PG_AUTHID_OID = 1260;
+    public static final long PG_DATABASE_OID = 1262;
     public static final long PG_CONSTRAINT_OID = 2606;
 
     public static final long PG_TYPE_OID = 1247;
@@ -486,6 +488,18 @@ public final class PgObjects {
 
     public static long userOid(long userId) {
         return userId == UserDef.BUILT_IN.id() ? BUILT_IN_USER_OID : TypeOids.ofObject(userId);
+    }
+
+    /** Returns the comments on databases and roles. */
+    public Stream<Description> sharedDescriptions() {
+        return Stream.concat(
+                        catalog.access().shared().databases().values().stream()
+                                .map(database -> new Description(
+                                        new Location(PG_DATABASE_OID, database.oid(), 0), database.comment())),
+                        catalog.access().users().stream()
+                                .map(user -> new Description(
+                                        new Location(PG_AUTHID_OID, userOid(user.id()), 0), user.comment())))
+                .filter(description -> !description.text().isEmpty());
     }
 
     public Catalog catalog() {

@@ -13,6 +13,8 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.DatabaseStatement.AlterDatabase;
+import org.tarndb.parser.ast.statement.DatabaseStatement.AlterUserSetting;
+import org.tarndb.parser.ast.statement.DatabaseStatement.CommentOnShared;
 import org.tarndb.parser.ast.statement.DatabaseStatement.CreateDatabase;
 import org.tarndb.parser.ast.statement.DatabaseStatement.DropDatabase;
 import org.tarndb.parser.ast.statement.SetVariable;
@@ -33,21 +35,24 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.AccessEditor;
 
-/** CREATE, ALTER and DROP DATABASE. */
+/** CREATE, ALTER and DROP DATABASE, and the settings and comments of databases and roles. */
 final class DatabaseCommands {
     /** How long a statement waits for connections that are about to close. */
     private static final long DISCONNECT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private static final String UNICODE_LOCALE = "C\\.utf-?8";
+
     /** The options of CREATE DATABASE that are the same for all databases, with patterns of their accepted values. */
     private static final Map<String, String> FIXED_OPTIONS = Map.of(
             "encoding", "utf.?8|unicode|6",
             "locale_provider", "builtin",
-            "builtin_locale", "C\\.utf-?8",
-            "locale", "C\\.utf-?8",
-            "lc_collate", "C|POSIX|C\\.utf-?8",
-            "lc_ctype", "C|POSIX|C\\.utf-?8",
+            "builtin_locale", UNICODE_LOCALE,
+            "locale", UNICODE_LOCALE,
+            "lc_collate", "C|POSIX|" + UNICODE_LOCALE,
+            // Only Turkish and Azerbaijani have their own case conversion.
+            "lc_ctype", "C|POSIX|(C|(?!tr|az)[a-z]{2,3}_[a-z]{2})\\.utf-?8",
             "tablespace", "pg_default",
             "strategy", "wal_log|file_copy");
 
@@ -67,7 +72,8 @@ final class DatabaseCommands {
         String owner = options.remove("owner");
         String templateName = Objects.requireNonNullElse(options.remove("template"), "template1");
         if (options.containsKey("builtin_locale")) {
-            options.remove("locale", "C"); // It then stands only for LC_COLLATE and LC_CTYPE.
+            // LOCALE then stands only for LC_COLLATE and LC_CTYPE.
+            options.computeIfPresent("locale", (key, value) -> value.matches("C|POSIX") ? null : value);
         }
         options.entrySet().removeIf(option -> isFixed(option.getKey(), option.getValue()));
         changeFiles("CREATE DATABASE", (scope, pending) -> {
@@ -105,7 +111,11 @@ final class DatabaseCommands {
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             option.toUpperCase(Locale.ROOT) + " \"" + value + "\" is not supported")
                     .withDetail(
-                            "All databases have the encoding UTF8, the built-in locale C.UTF-8 and the default tablespace.");
+                            "All databases have the encoding UTF8, the built-in locale C.UTF-8 and the default tablespace.")
+                    .withHint(
+                            option.matches("lc_.*|.*locale.*")
+                                    ? "Use LOCALE 'C.UTF-8' or LC_COLLATE 'C'. Text then sorts by code point, and case conversion follows Unicode."
+                                    : null);
         }
         return accepted != null;
     }
@@ -154,7 +164,7 @@ final class DatabaseCommands {
             }
             DatabaseDef changed = node.setting() == null
                     ? withOptions(database, node.options())
-                    : withSetting(database, node.setting());
+                    : database.withSettings(with(database.settings(), node.setting()));
             if (isCurrent(database) && database.allowsConnections() && !changed.allowsConnections()) {
                 throw new TarnException(
                         ErrorCode.INVALID_PARAMETER_VALUE, "cannot disallow connections for current database");
@@ -163,17 +173,56 @@ final class DatabaseCommands {
         }));
     }
 
-    private DatabaseDef withSetting(DatabaseDef database, SetVariable setting) {
+    void alterUserSetting(AlterUserSetting node) {
+        Identifier role = node.role();
+        Identifier database = node.database();
+        if (role != null) {
+            control.write(scope -> {
+                long oid = database == null
+                        ? 0
+                        : user().catalog()
+                                .access()
+                                .shared()
+                                .requireDatabase(database.text())
+                                .oid();
+                UserCommands.change(
+                        new DdlContext(control, scope),
+                        role,
+                        true,
+                        user -> user.withSettings(oid, with(user.settingsIn(oid), node.setting())));
+            });
+        } else if (database != null) {
+            alter(new AlterDatabase(database, null, null, node.setting(), Map.of(), node.position()));
+        } else {
+            throw StatementErrors.unsupported("ALTER ROLE ALL without IN DATABASE", node);
+        }
+    }
+
+    private SortedMap<String, String> with(SortedMap<String, String> before, SetVariable setting) {
         String name = setting.name().toString().toLowerCase(Locale.ROOT);
         String value = setting.values().isEmpty() ? null : SettingValues.ofList(name, setting.values());
-        SortedMap<String, String> settings = new TreeMap<>(database.settings());
-        if (value == null) {
-            settings.keySet().removeIf(key -> name.equals("all") || key.equals(name));
+        SortedMap<String, String> settings = new TreeMap<>(before);
+        if (name.equals("all") && value == null) {
+            settings.keySet().removeIf(key -> user().isAdministrator() || !SessionSettings.isPrivileged(key));
         } else {
             session.settings().checkDefault(name, value);
-            settings.put(name, value);
+            settings.compute(name, (key, old) -> value);
         }
-        return database.withSettings(settings);
+        return settings;
+    }
+
+    void comment(CommentOnShared node) {
+        control.write(scope -> {
+            if (node.role()) {
+                UserCommands.change(
+                        new DdlContext(control, scope), node.name(), false, user -> user.withComment(node.text()));
+            } else {
+                scope.schema().access().alterDatabase(node.name().text(), database -> {
+                    user().requireOwner(database.address());
+                    return database.withComment(node.text());
+                });
+            }
+        });
     }
 
     void drop(DropDatabase node) {

@@ -4,8 +4,10 @@ import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -417,11 +419,20 @@ public final class DefaultSession implements Session {
         return engine.database().confirmedVersion().catalog().access().database();
     }
 
-    /** Applies the settings of ALTER DATABASE ... SET to a new session. */
+    /** Applies the settings of ALTER DATABASE and ALTER ROLE to a new session. */
     void applyDatabaseSettings() {
-        definition().settings().forEach((name, value) -> {
+        Map<String, String> defaults = new TreeMap<>(definition().settings());
+        UserDef user = Objects.requireNonNullElse(
+                transaction.latestCatalog().access().user(identity.sessionUser().id()), identity.sessionUser());
+        defaults.putAll(user.settingsIn(0));
+        defaults.putAll(user.settingsIn(definition().oid()));
+        defaults.forEach((name, value) -> {
             try {
-                settings.setDefault(name, value);
+                // Privileges were checked when the setting was stored, except for the right to assume a role.
+                identity.runAs(UserDef.BUILT_IN, () -> {
+                    settings.setDefault(name, value);
+                    return null;
+                });
             } catch (TarnException e) {
                 warn(e.primaryMessage()); // An error would keep everyone from connecting to correct the setting.
             }

@@ -469,11 +469,24 @@ final class SessionSettings {
         }
     }
 
-    /** Throws unless the current user could make a value the default of a parameter. */
-    void checkDefault(String name, String value) {
-        if (name.matches("role|session_authorization|autocommit|transaction_.*")) {
+    /** Returns whether only an administrator may choose the default of a parameter. */
+    static boolean isPrivileged(String name) {
+        return name.matches("session_replication_role|plpgsql\\.variable_conflict|" + SlowStatementLog.SETTING)
+                || (name.contains(".") && declared(name) == null);
+    }
+
+    /** Throws unless the current user may make a value the default of a parameter or, for null, remove the default. */
+    void checkDefault(String name, @Nullable String value) {
+        if (isPrivileged(name)) {
+            session.identity().authorizer().requireAdministrator("set parameter \"" + name + "\"");
+        }
+        if (value == null) {
+            return;
+        }
+        if (name.matches("session_authorization|autocommit|transaction_(isolation|read_only|durability)")) {
             throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED, "parameter \"" + name + "\" cannot be set for a database");
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "parameter \"" + name + "\" cannot be set for a database or a role");
         }
         Snapshot before = snapshot();
         try {

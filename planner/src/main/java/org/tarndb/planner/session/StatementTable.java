@@ -347,6 +347,16 @@ final class StatementTable {
 
     private static void databases() {
         define(
+                DatabaseStatement.AlterUserSetting.class,
+                "ALTER ROLE",
+                CHECKED_WHEN_RUN,
+                database(DatabaseCommands::alterUserSetting));
+        define(
+                DatabaseStatement.CommentOnShared.class,
+                "COMMENT",
+                CHECKED_WHEN_RUN,
+                database(DatabaseCommands::comment));
+        define(
                 DatabaseStatement.CreateDatabase.class,
                 "CREATE DATABASE",
                 CHECKED_WHEN_RUN,

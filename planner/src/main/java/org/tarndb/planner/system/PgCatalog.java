@@ -47,6 +47,7 @@ final class PgCatalog {
                                 accessMethods(),
                                 settings(),
                                 descriptions(),
+                                sharedDescriptions(),
                                 TriggerViews.pgTrigger()),
                         OperatorViews.all(),
                         textSearchViews(),
@@ -96,17 +97,51 @@ final class PgCatalog {
     }
 
     private static ViewBuilder<?> databaseSettings() {
+        record Row(long database, long role, Map<String, String> settings) {}
         return view(
                         "pg_db_role_setting",
-                        scan -> databases(scan)
-                                .filter(database -> !database.settings().isEmpty()))
-                .column("setdatabase", DatabaseDef::oid)
-                .column("setrole", database -> 0L)
-                .column(
-                        "setconfig",
-                        database -> database.settings().entrySet().stream()
-                                .map(Object::toString)
-                                .toList());
+                        scan -> Stream.concat(
+                                        databases(scan)
+                                                .map(database -> new Row(database.oid(), 0, database.settings())),
+                                        users(scan)
+                                                .filter(user -> !user.settings().isEmpty())
+                                                .flatMap(user -> Stream.concat(
+                                                                Stream.of(0L),
+                                                                databases(scan).map(DatabaseDef::oid))
+                                                        .map(oid -> new Row(
+                                                                oid,
+                                                                PgObjects.userOid(user.id()),
+                                                                user.settingsIn(oid)))))
+                                .filter(row -> !row.settings.isEmpty()))
+                .column("setdatabase", Row::database)
+                .column("setrole", Row::role)
+                .column("setconfig", row -> config(row.settings));
+    }
+
+    private static @Nullable List<String> config(Map<String, String> settings) {
+        return settings.isEmpty()
+                ? null
+                : settings.entrySet().stream()
+                        .map(setting -> settingName(setting.getKey()) + "=" + setting.getValue())
+                        .toList();
+    }
+
+    private static String settingName(String name) {
+        return Stream.of("DateStyle", "IntervalStyle", "TimeZone")
+                .filter(name::equalsIgnoreCase)
+                .findAny()
+                .orElse(name);
+    }
+
+    private static Stream<UserDef> users(ViewBuilder.Scan scan) {
+        return scan.objects().catalog().access().users().stream();
+    }
+
+    private static ViewBuilder<?> sharedDescriptions() {
+        return view("pg_shdescription", scan -> scan.objects().sharedDescriptions())
+                .column("objoid", d -> d.location().oid())
+                .column("classoid", d -> d.location().classOid())
+                .column("description", PgObjects.Description::text);
     }
 
     private static ViewBuilder<?> memberships() {
@@ -125,13 +160,14 @@ final class PgCatalog {
     }
 
     private static ViewBuilder<?> roles(String name) {
-        return view(name, scan -> scan.objects().catalog().access().users().stream())
+        return view(name, PgCatalog::users)
                 .column("rolname", UserDef::name)
                 .column("rolsuper", UserDef::administrator)
                 .column("rolinherit", user -> !user.noInherit())
                 .column("rolcreaterole", UserDef::createsRoles)
                 .column("rolcreatedb", UserDef::createsDatabases)
                 .column("rolcanlogin", UserDef::canLogIn)
+                .column("rolconfig", user -> config(user.settingsIn(0)))
                 .column("oid", user -> PgObjects.userOid(user.id()));
     }
 
@@ -159,7 +195,7 @@ final class PgCatalog {
 
     private static ViewBuilder<?> settings() {
         return view("pg_settings", scan -> scan.services().settingNames().stream())
-                .column("name", name -> name)
+                .column("name", PgCatalog::settingName)
                 .column("setting", (name, scan) -> scan.services().setting(name));
     }
 

@@ -148,6 +148,8 @@ class PrivilegeRulesTest {
             GRANT other TO eve
             CREATE DATABASE n
             ALTER DATABASE postgres IS_TEMPLATE true
+            ALTER ROLE other SET work_mem = 100
+            COMMENT ON DATABASE postgres IS NULL
             DROP DATABASE postgres
             DROP OWNED BY other
             REASSIGN OWNED BY other TO eve

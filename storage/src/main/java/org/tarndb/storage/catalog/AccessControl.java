@@ -120,11 +120,14 @@ public final class AccessControl {
 
     /** Returns the state for a copy of this database that is the main database of a new server. */
     public AccessControl asMainDatabase() {
-        SharedCatalog alone = new SharedCatalog(
-                0, shared.lastId(), shared.users(), shared.memberships(), SharedCatalog.INITIAL.databases());
+        SortedMap<Long, UserDef> users = new TreeMap<>(shared.users());
+        users.replaceAll((id, user) -> user.withSettings(DatabaseDef.MAIN.oid(), user.settingsIn(databaseOid)));
+        SharedCatalog alone =
+                new SharedCatalog(0, shared.lastId(), users, shared.memberships(), SharedCatalog.INITIAL.databases());
         DatabaseDef main = DatabaseDef.MAIN
                 .withAcl(database().acl())
-                .withSettings(database().settings());
+                .withSettings(database().settings())
+                .withComment(database().comment());
         return with(alone.withDatabase(main.oid(), main), main.oid());
     }
 

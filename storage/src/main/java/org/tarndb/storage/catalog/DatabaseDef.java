@@ -13,6 +13,7 @@ import org.tarndb.storage.type.TypeOids;
  * @param oid the OID, which survives renames and names the database's directory
  * @param connectionLimit the number of connections from which only administrators may connect, or -1
  * @param settings the configuration parameters that new sessions start with
+ * @param comment the comment, or the empty string
  */
 public record DatabaseDef(
         @Stored(1) long oid,
@@ -21,7 +22,8 @@ public record DatabaseDef(
         @Stored(4) boolean isTemplate,
         @Stored(5) boolean allowsConnections,
         @Stored(6) int connectionLimit,
-        @Stored(7) SortedMap<String, String> settings) {
+        @Stored(7) SortedMap<String, String> settings,
+        @Stored(8) String comment) {
     /** The database that a URL of the embedded driver opens. It cannot be dropped or renamed. */
     public static final DatabaseDef MAIN = of(TypeOids.FIRST_USER_OID, Catalog.SQL_NAME);
 
@@ -34,7 +36,7 @@ public record DatabaseDef(
     }
 
     public static DatabaseDef of(long oid, String name) {
-        return new DatabaseDef(oid, name, Acl.initial(ObjectKind.DATABASE), false, true, -1, new TreeMap<>());
+        return new DatabaseDef(oid, name, Acl.initial(ObjectKind.DATABASE), false, true, -1, new TreeMap<>(), "");
     }
 
     private static DatabaseDef template(long oid, String name, boolean allowsConnections) {
@@ -58,18 +60,22 @@ public record DatabaseDef(
     }
 
     public DatabaseDef withName(String changed) {
-        return new DatabaseDef(oid, changed, acl, isTemplate, allowsConnections, connectionLimit, settings);
+        return new DatabaseDef(oid, changed, acl, isTemplate, allowsConnections, connectionLimit, settings, comment);
     }
 
     public DatabaseDef withAcl(Acl changed) {
-        return new DatabaseDef(oid, name, changed, isTemplate, allowsConnections, connectionLimit, settings);
+        return new DatabaseDef(oid, name, changed, isTemplate, allowsConnections, connectionLimit, settings, comment);
     }
 
     public DatabaseDef withOptions(boolean template, boolean connections, int limit) {
-        return new DatabaseDef(oid, name, acl, template, connections, limit, settings);
+        return new DatabaseDef(oid, name, acl, template, connections, limit, settings, comment);
     }
 
     public DatabaseDef withSettings(SortedMap<String, String> changed) {
-        return new DatabaseDef(oid, name, acl, isTemplate, allowsConnections, connectionLimit, changed);
+        return new DatabaseDef(oid, name, acl, isTemplate, allowsConnections, connectionLimit, changed, comment);
+    }
+
+    public DatabaseDef withComment(String changed) {
+        return new DatabaseDef(oid, name, acl, isTemplate, allowsConnections, connectionLimit, settings, changed);
     }
 }

@@ -1,5 +1,9 @@
 package org.tarndb.storage.catalog;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
@@ -10,6 +14,8 @@ import org.tarndb.storage.format.Stored;
  * @param administrator whether the user bypasses all privilege checks, like a PostgreSQL superuser
  * @param verifier the SCRAM-SHA-256 verifier of the password in PostgreSQL's format, or null
  * @param noInherit whether the user's new memberships omit INHERIT by default
+ * @param settings the configuration parameters that the user's sessions start with
+ * @param comment the comment, or the empty string
  */
 public record UserDef(
         @Stored(1) long id,
@@ -19,11 +25,54 @@ public record UserDef(
         @Stored(value = 5, nullable = true) @Nullable String verifier,
         @Stored(6) boolean createsDatabases,
         @Stored(7) boolean createsRoles,
-        @Stored(8) boolean noInherit) {
+        @Stored(8) boolean noInherit,
+        @Stored(9) List<Setting> settings,
+        @Stored(10) String comment) {
     /** The administrator of a new database. It cannot be dropped, renamed or demoted. */
-    public static final UserDef BUILT_IN = new UserDef(0, "tarn", true, true, null, true, true, false);
+    public static final UserDef BUILT_IN = new UserDef(0, "tarn", true, true, null, true, true, false, List.of(), "");
     /** The ID of the grantee PUBLIC, which stands for all users. */
     public static final long PUBLIC_ID = -1;
+
+    /** The default of a parameter in the database with an OID or, for 0, in all databases. */
+    public record Setting(
+            @Stored(1) long database,
+            @Stored(2) String name,
+            @Stored(3) String value) {}
+
+    public UserDef {
+        settings = List.copyOf(settings);
+    }
+
+    /** Returns the settings for one database or, for 0, those that apply to all databases. */
+    public SortedMap<String, String> settingsIn(long database) {
+        SortedMap<String, String> found = new TreeMap<>();
+        settings.stream()
+                .filter(setting -> setting.database == database)
+                .forEach(setting -> found.put(setting.name, setting.value));
+        return found;
+    }
+
+    public UserDef withSettings(long database, SortedMap<String, String> changed) {
+        List<Setting> all = new ArrayList<>(settings);
+        all.removeIf(setting -> setting.database == database);
+        changed.forEach((key, value) -> all.add(new Setting(database, key, value)));
+        return new UserDef(
+                id, name, administrator, canLogIn, verifier, createsDatabases, createsRoles, noInherit, all, comment);
+    }
+
+    public UserDef withComment(String changed) {
+        return new UserDef(
+                id,
+                name,
+                administrator,
+                canLogIn,
+                verifier,
+                createsDatabases,
+                createsRoles,
+                noInherit,
+                settings,
+                changed);
+    }
 
     public boolean isBuiltIn() {
         return id == BUILT_IN.id;

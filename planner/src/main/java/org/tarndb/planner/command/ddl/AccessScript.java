@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
@@ -42,9 +43,17 @@ final class AccessScript {
         // The script of another database must also load under another name.
         if (database.isMain()) {
             script.addAcl(ObjectAddress.DATABASE);
-            database.settings()
-                    .forEach((name, value) -> script.statements.add(
-                            "ALTER DATABASE " + quote(database.name()) + " SET " + PgRoutines.setting(name, value)));
+            script.addSettings("ALTER DATABASE " + quote(database.name()), database.settings());
+            script.addComment("DATABASE " + quote(database.name()), database.comment());
+        }
+        for (UserDef user : catalog.access().users()) {
+            String role = "ROLE " + quote(user.name());
+            script.addSettings("ALTER " + role, user.settingsIn(0));
+            if (database.isMain()) {
+                script.addSettings(
+                        "ALTER " + role + " IN DATABASE " + quote(database.name()), user.settingsIn(database.oid()));
+            }
+            script.addComment(role, user.comment());
         }
         catalog.schemas().stream()
                 .filter(schema -> !SearchPath.isTemporary(schema))
@@ -72,6 +81,16 @@ final class AccessScript {
                 + (user.createsDatabases() ? " CREATEDB" : "") + (user.createsRoles() ? " CREATEROLE" : "")
                 + (user.noInherit() ? " NOINHERIT" : "")
                 + (user.verifier() == null ? "" : " PASSWORD '" + user.verifier() + "'"));
+    }
+
+    private void addSettings(String command, Map<String, String> settings) {
+        settings.forEach((name, value) -> statements.add(command + " SET " + PgRoutines.setting(name, value)));
+    }
+
+    private void addComment(String object, String text) {
+        if (!text.isEmpty()) {
+            statements.add("COMMENT ON " + object + " IS " + SqlPrinter.quoteLiteral(text));
+        }
     }
 
     private void addMembership(Membership grant) {

@@ -3,6 +3,7 @@ package org.tarndb.planner.command.ddl;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -88,8 +89,11 @@ public final class UserCommands {
         UserOptions options = node.options();
         requireAttributes(user, Boolean.TRUE.equals(options.superuser()), Boolean.TRUE.equals(options.createDb()));
         AccessEditor access = ddl.schema().access();
-        long role = access.createUser(
-                id -> apply(ddl, new UserDef(id, "", false, false, null, false, false, false), node.name(), options));
+        long role = access.createUser(id -> apply(
+                ddl,
+                new UserDef(id, "", false, false, null, false, false, false, List.of(), ""),
+                node.name(),
+                options));
         if (!user.isAdministrator()) {
             Membership creator = new Membership(role, user.userId(), UserDef.BUILT_IN.id(), true, false, false);
             access.updateMemberships(
@@ -128,6 +132,17 @@ public final class UserCommands {
         });
     }
 
+    /** Changes the settings or the comment of a role. With {@code own}, every user may do so for itself. */
+    public static void change(DdlContext ddl, Identifier name, boolean own, UnaryOperator<UserDef> change) {
+        long id = resolve(ddl, name);
+        ddl.schema().access().alterUser(id, user -> {
+            if (!own || id != ddl.session().authorizer().userId()) {
+                requireManaged(ddl, id);
+            }
+            return change.apply(user);
+        });
+    }
+
     private static UserDef apply(DdlContext ddl, UserDef user, @Nullable Identifier name, UserOptions options) {
         if (name != null && name.text().matches("(?s)public|none|pg_.*")) {
             throw new TarnException(ErrorCode.RESERVED_NAME, "role name \"" + name + "\" is reserved");
@@ -140,7 +155,9 @@ public final class UserCommands {
                 options.password() == null ? user.verifier() : verifier(ddl, options.password()),
                 Objects.requireNonNullElse(options.createDb(), user.createsDatabases()),
                 Objects.requireNonNullElse(options.createRole(), user.createsRoles()),
-                options.inherit() == null ? user.noInherit() : !options.inherit());
+                options.inherit() == null ? user.noInherit() : !options.inherit(),
+                user.settings(),
+                user.comment());
     }
 
     /** Returns the verifier to store. A dump or a client such as psql supplies the verifier instead of the password. */

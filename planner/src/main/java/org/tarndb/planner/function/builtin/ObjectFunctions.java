@@ -322,11 +322,25 @@ final class ObjectFunctions implements FunctionLibrary {
     private static void comments(Declarations d) {
         lookup(
                 d,
-                "obj_description shobj_description(oid [, catalog text]) -> text",
+                "obj_description(oid [, catalog text]) -> text",
                 "Comment on an object.",
                 a -> a.count() > 1 && a.text(1).equals("pg_proc") && routine(a).isEmpty()
                         ? function(a).map(FunctionInfo::description)
                         : comment(a, 0));
+        lookup(
+                d,
+                "shobj_description(oid, catalog text) -> text",
+                "Comment on a database or a role.",
+                a -> objects(a)
+                        .sharedDescriptions()
+                        .filter(comment -> comment.location().oid() == a.integer(0)
+                                && a.text(1)
+                                        .equals(
+                                                comment.location().classOid() == PgObjects.PG_AUTHID_OID
+                                                        ? "pg_authid"
+                                                        : "pg_database"))
+                        .findAny()
+                        .map(PgObjects.Description::text));
         lookup(
                 d,
                 "col_description(oid, position integer) -> text",
