@@ -59,7 +59,6 @@
     <antlr.version>4.13.2</antlr.version>
     <big-math.version>2.3.2</big-math.version>
     <commons-codec.version>1.22.1</commons-codec.version>
-    <jbcrypt.version>0.4</jbcrypt.version>
     <scram.version>3.4</scram.version>
     <lz4.version>1.14.1</lz4.version>
     <caffeine.version>3.2.2</caffeine.version>
@@ -316,11 +315,6 @@
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
         <version>${commons-codec.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.mindrot</groupId>
-        <artifactId>jbcrypt</artifactId>
-        <version>${jbcrypt.version}</version>
       </dependency>
       <dependency>
         <groupId>at.yawk.lz4</groupId>

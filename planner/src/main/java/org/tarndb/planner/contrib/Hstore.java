@@ -25,8 +25,7 @@ import org.tarndb.storage.type.Utf8;
 
 /** The type {@code hstore}. A value is a sorted map from strings to nullable strings, which is never modified. */
 final class Hstore implements DataType {
-    private static final Comparator<String> KEY_ORDER =
-            Comparator.comparingInt(Utf8::length).thenComparing(SqlType.TEXT::compare);
+    private static final Comparator<String> KEY_ORDER = Utf8::compareShorterFirst;
     private static final Pattern JSON_NUMBER = Pattern.compile("-?(0|[1-9]\\d*+)(\\.\\d++)?([eE][-+]?\\d++)?");
     private static final int ENTRY_BYTES = 136;
 
@@ -61,6 +60,10 @@ final class Hstore implements DataType {
 
     /** Reverses {@link #flatten}. */
     static Object fromArray(Object array) {
+        return fromArray(array, () -> {});
+    }
+
+    static Object fromArray(Object array, Runnable poll) {
         List<@Nullable Object> items = SqlType.elements(array);
         ArrayShape shape = ArrayShape.of(array);
         if (shape.dimensions() > 2 || (shape.dimensions() == 2 && shape.length(1) != 2)) {
@@ -70,6 +73,7 @@ final class Hstore implements DataType {
         }
         Map<String, @Nullable String> pairs = empty();
         for (int i = 0; i < items.size(); i += 2) {
+            poll.run();
             add(pairs, items.get(i), items.get(i + 1));
         }
         return pairs;
@@ -130,12 +134,18 @@ final class Hstore implements DataType {
         return bytes;
     }
 
-    /** Parses {@code key => value, ...}, in which quotes are optional and a backslash escapes any character. */
     @Override
     public Object parse(String text) {
+        return parse(text, () -> {});
+    }
+
+    /** Parses {@code key => value, ...}, in which quotes are optional and a backslash escapes any character. */
+    @Override
+    public Object parse(String text, Runnable poll) {
         TextScanner in = new TextScanner(text, ErrorCode.SYNTAX_ERROR, "syntax error in hstore");
         Map<String, @Nullable String> pairs = empty();
         while (in.skipSpaces()) {
+            poll.run();
             in.require(in.peek() != '=', "Expected a key.");
             String key = word(in, '=');
             in.require(in.acceptToken("=>") && in.skipSpaces(), "Expected \"=>\" and a value.");

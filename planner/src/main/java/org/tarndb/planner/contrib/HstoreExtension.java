@@ -71,7 +71,10 @@ public final class HstoreExtension extends BundledExtension {
                                 ? null
                                 : with(Hstore.empty(), pairs -> pairs.put(a.text(0), (String) a.get(1))))
                 .acceptsNulls();
-        d.scalar("hstore(text[]) -> hstore", "From keys and values in turn.", a -> Hstore.fromArray(a.value(0)));
+        d.scalar(
+                "hstore(text[]) -> hstore",
+                "From keys and values in turn.",
+                a -> Hstore.fromArray(a.value(0), a::checkCancelled));
         d.scalar("hstore(keys text[], values text[]) -> hstore", "From two arrays.", HstoreExtension::fromArrays)
                 .acceptsNulls();
         d.scalar("hstore(record) -> hstore", "From the fields of a row.", HstoreExtension::fromRow)
@@ -203,6 +206,7 @@ public final class HstoreExtension extends BundledExtension {
         }
         Map<String, @Nullable String> pairs = Hstore.empty();
         for (int i = 0; i < keys.size(); i++) {
+            a.checkCancelled();
             Hstore.add(pairs, keys.get(i), values == null ? null : values.get(i));
         }
         return pairs;

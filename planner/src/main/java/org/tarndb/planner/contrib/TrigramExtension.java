@@ -51,10 +51,10 @@ public final class TrigramExtension extends BundledExtension {
 
         /** Measures a call whose argument {@code query} is searched for in the other. */
         float of(Arguments a, int query) {
-            int[] wanted = Trigrams.of(a.text(query)).distinct();
-            Trigrams text = Trigrams.of(a.text(1 - query));
+            int[] wanted = Trigrams.of(a.text(query), a::checkCancelled).distinct();
+            Trigrams text = Trigrams.of(a.text(1 - query), a::checkCancelled);
             return this == TEXT
-                    ? Trigrams.similarity(wanted, text.distinct())
+                    ? Trigrams.similarity(wanted, text.distinct(), a::checkCancelled)
                     : text.bestExtent(wanted, this == STRICT_WORD, a::checkCancelled);
         }
 
@@ -104,8 +104,11 @@ public final class TrigramExtension extends BundledExtension {
         d.scalar(
                 "show_trgm(text) -> text[]",
                 "The distinct trigrams.",
-                a -> Arrays.stream(Trigrams.of(a.text(0)).distinct())
-                        .mapToObj(Trigrams::show)
+                a -> Arrays.stream(Trigrams.of(a.text(0), a::checkCancelled).distinct())
+                        .mapToObj(trigram -> {
+                            a.checkCancelled();
+                            return Trigrams.show(trigram);
+                        })
                         .toList());
         d.scalar("show_limit() -> real", "The threshold of `%`.", Measure.TEXT::threshold)
                 .stable();
@@ -135,7 +138,7 @@ public final class TrigramExtension extends BundledExtension {
 
         @Override
         public void keys(SqlType type, Object value, Consumer<byte[]> keys) {
-            for (int trigram : Trigrams.of((String) value).distinct()) {
+            for (int trigram : Trigrams.of((String) value, () -> {}).distinct()) {
                 keys.accept(Trigrams.bytes(trigram));
             }
         }
@@ -155,7 +158,8 @@ public final class TrigramExtension extends BundledExtension {
         @Override
         public KeyQuery query(Operator operator, List<@Nullable Object> arguments, UnaryOperator<String> settings) {
             String text = (String) Objects.requireNonNull(arguments.get(operator.other()));
-            Trigrams trigrams = operator.name().startsWith("~~") ? Trigrams.ofPattern(text) : Trigrams.of(text);
+            Trigrams trigrams =
+                    operator.name().startsWith("~~") ? Trigrams.ofPattern(text) : Trigrams.of(text, () -> {});
             List<KeyQuery> keys = Arrays.stream(trigrams.distinct())
                     .mapToObj(trigram -> KeyQuery.key(Trigrams.bytes(trigram)))
                     .toList();

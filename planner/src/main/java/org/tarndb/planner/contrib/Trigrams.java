@@ -18,6 +18,9 @@ final class Trigrams {
     /** Flips the sign of each byte, so that numeric order is the order of signed bytes. */
     private static final int SIGNS = 0x808080;
 
+    /** A longer sequence is ordered with a bit for each possible trigram, because a sort cannot be canceled. */
+    private static final int MAX_SORTED = 1 << 15;
+
     /** The positions of the first trigrams of the words. */
     private final BitSet starts = new BitSet();
 
@@ -34,9 +37,14 @@ final class Trigrams {
         sequence = new int[text.length() + 1];
     }
 
-    static Trigrams of(String text) {
+    static Trigrams of(String text, Runnable poll) {
         Trigrams trigrams = new Trigrams(text);
-        text.codePoints().forEach(trigrams::append);
+        for (int i = 0; i < text.length(); ) {
+            poll.run();
+            int codePoint = text.codePointAt(i);
+            trigrams.append(codePoint);
+            i += Character.charCount(codePoint);
+        }
         trigrams.append(' ');
         return trigrams;
     }
@@ -62,7 +70,9 @@ final class Trigrams {
         int lower = Character.toLowerCase(codePoint);
         int third = Character.isAlphabetic(lower) || Character.isDigit(lower) ? lower : ' ';
         if (first != 0 && (second != ' ' || third != ' ')) {
-            starts.set(size, second == ' ');
+            if (second == ' ') {
+                starts.set(size);
+            }
             sequence[size++] = pack(first, second, third) ^ SIGNS;
         }
         first = third == ' ' ? ' ' : second;
@@ -79,6 +89,11 @@ final class Trigrams {
 
     /** Returns the distinct trigrams in ascending order. */
     int[] distinct() {
+        if (size > MAX_SORTED) {
+            BitSet found = new BitSet();
+            Arrays.stream(sequence, 0, size).forEach(found::set);
+            return found.stream().toArray();
+        }
         int[] sorted = Arrays.copyOf(sequence, size);
         Arrays.sort(sorted);
         int count = 0;
@@ -106,9 +121,10 @@ final class Trigrams {
     }
 
     /** Returns the similarity of two results of {@link #distinct}. */
-    static float similarity(int[] left, int[] right) {
+    static float similarity(int[] left, int[] right, Runnable poll) {
         int shared = 0;
         for (int trigram : left) {
+            poll.run();
             shared += Arrays.binarySearch(right, trigram) >= 0 ? 1 : 0;
         }
         return similarity(shared, left.length, right.length);
@@ -122,14 +138,18 @@ final class Trigrams {
      */
     float bestExtent(int[] query, boolean wholeWords, Runnable poll) {
         int[] own = distinct();
-        int[] ids = Arrays.stream(sequence, 0, size)
-                .map(trigram -> Arrays.binarySearch(own, trigram))
-                .toArray();
+        int[] ids = new int[size];
+        for (int i = 0; i < size; i++) {
+            poll.run();
+            ids[i] = Arrays.binarySearch(own, sequence[i]);
+        }
         BitSet wanted = new BitSet();
-        Arrays.stream(query)
-                .map(trigram -> Arrays.binarySearch(own, trigram))
-                .filter(id -> id >= 0)
-                .forEach(wanted::set);
+        for (int id = 0; id < own.length; id++) {
+            poll.run();
+            if (Arrays.binarySearch(query, own[id]) >= 0) {
+                wanted.set(id);
+            }
+        }
         int[] lastSeen = new int[own.length];
         Arrays.fill(lastSeen, -1);
         int start = 0;
@@ -140,6 +160,7 @@ final class Trigrams {
         int count = 0;
         float best = 0;
         for (int end = start; end < size; end++) {
+            poll.run();
             if (lastSeen[ids[end]] < start) {
                 count++;
                 shared += wanted.get(ids[end]) ? 1 : 0;

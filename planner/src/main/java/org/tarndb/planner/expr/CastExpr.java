@@ -2,13 +2,17 @@ package org.tarndb.planner.expr;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
@@ -68,13 +72,16 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
             }
             ZoneId zone = usesZone ? context.session().zone() : ZoneOffset.UTC;
             TextStyle style = usesStyle ? context.session().style() : TextStyle.DEFAULT;
+            UnaryOperator<Object> parser = parser(context);
             for (int row = 0; row < input.size(); row++) {
                 if (row > 0) {
                     context.cancellation().throwIfCancelled(); // One long NUMERIC can take many milliseconds.
                 }
                 int i = input.position(row);
                 Object value = values.get(i);
-                Object converted = Casts.cast(value, from, to, zone, style);
+                Object converted = parser != null && value != null
+                        ? parser.apply(value)
+                        : Casts.cast(value, from, to, zone, style);
                 if (value != null && converted instanceof String text) {
                     // Each conversion to text can double the length.
                     ResultSize.check(text.length() - from.heapBytes(value));
@@ -82,6 +89,15 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
                 store(result, i, converted, context);
             }
             return result;
+        }
+
+        /** Returns a conversion that can be canceled if this cast is the input function of an extension's type. */
+        private @Nullable UnaryOperator<Object> parser(EvaluationContext context) {
+            if (!(to instanceof ExtensionType added && added.parses(from))) {
+                return null;
+            }
+            Runnable poll = new Arguments(List.of(), to, context)::checkCancelled;
+            return text -> added.parse((String) text, poll);
         }
     }
 

@@ -31,6 +31,15 @@ public interface DataType {
     /** Converts text to a value. An {@link IllegalArgumentException} is reported as invalid input syntax. */
     Object parse(String text);
 
+    /**
+     * Converts text to a value in a cast that can be canceled. Override it if parsing can take long.
+     *
+     * @param poll a cheap check to run in every step, which throws if the statement was canceled
+     */
+    default Object parse(String text, Runnable poll) {
+        return parse(text);
+    }
+
     /** Returns the text of any instance of {@link #javaClass}, in a form that {@link #parse} accepts. */
     default String format(Object value) {
         return value.toString();

@@ -151,6 +151,11 @@ public final class ExtensionType extends SqlType {
         return isString(to) && from.kind() != TypeKind.UNKNOWN ? CastContext.ASSIGNMENT : null;
     }
 
+    /** Returns whether a cast from a type does nothing but {@link #parse(String, Runnable)}. */
+    public boolean parses(SqlType from) {
+        return from.kind().isCharacter() && !implementation.isString() && declaredCast(from, this) == null;
+    }
+
     static @Nullable Cast declaredCast(SqlType from, SqlType to) {
         Cast cast = from instanceof ExtensionType source ? find(source.implementation.castsTo(), to) : null;
         return cast == null && to instanceof ExtensionType target
@@ -183,8 +188,13 @@ public final class ExtensionType extends SqlType {
 
     @Override
     Object input(String text, ZoneId zone) {
+        return parse(text, () -> {});
+    }
+
+    /** See {@link DataType#parse(String, Runnable)}. */
+    public Object parse(String text, Runnable poll) {
         try {
-            return Objects.requireNonNull(implementation.parse(text));
+            return Objects.requireNonNull(implementation.parse(text, poll));
         } catch (IllegalArgumentException e) {
             throw invalidInput(text).withDetail(e.getMessage());
         } catch (RuntimeException e) {

@@ -29,8 +29,7 @@ public sealed interface Json {
 
     /** An object, whose keys are ordered by their length in UTF-8 and then by code point. */
     record JsonObject(SortedMap<String, Json> members) implements Json {
-        private static final Comparator<String> KEY_ORDER =
-                Comparator.comparingInt(Utf8::length).thenComparing(SqlType.TEXT::compare);
+        private static final Comparator<String> KEY_ORDER = Utf8::compareShorterFirst;
 
         public JsonObject {
             members = Collections.unmodifiableSortedMap(sort(members));

@@ -68,6 +68,16 @@ public final class Utf8 {
         return length;
     }
 
+    /** Compares by encoded length, and then by code points. The time depends only on the shorter text. */
+    public static int compareShorterFirst(String a, String b) {
+        // A char takes one to three bytes.
+        if (a.length() > 3L * b.length() || b.length() > 3L * a.length()) {
+            return Integer.compare(a.length(), b.length());
+        }
+        int order = Integer.compare(length(a), length(b));
+        return order != 0 ? order : SqlType.TEXT.compare(a, b);
+    }
+
     static int indexOfLoneSurrogate(String text) {
         for (int i = 0; i < text.length(); ) {
             int codePoint = text.codePointAt(i);

@@ -342,15 +342,20 @@ final class ArrayFunctions implements FunctionLibrary {
         SqlType type = comparableElement(a);
         Set<Object> keys = new HashSet<>();
         for (Object element : array(a, index)) {
+            a.checkCancelled();
             if (element != null) {
                 keys.add(type.hashKey(element));
             }
         }
-        return element -> element != null && keys.contains(type.hashKey(element));
+        return element -> {
+            a.checkCancelled();
+            return element != null && keys.contains(type.hashKey(element));
+        };
     }
 
     /** Returns whether an element is not distinct from the second argument. */
     private static boolean matches(Arguments a, @Nullable Object element) {
+        a.checkCancelled();
         return element == null
                 ? a.isNull(1)
                 : !a.isNull(1) && comparableElement(a).compare(element, a.value(1)) == 0;

@@ -258,7 +258,7 @@ final class TextSearchFunctions implements FunctionLibrary {
 
     /** Returns a row for each token of the last argument. */
     private static Iterator<@Nullable Object[]> tokens(Arguments a, Function<TextParser, @Nullable Object[]> row) {
-        TextParser parser = new TextParser(a.text(a.count() - 1), () -> {});
+        TextParser parser = new TextParser(a.text(a.count() - 1), a::checkCancelled);
         return Stream.generate(() -> parser)
                 .takeWhile(TextParser::next)
                 .map(row)

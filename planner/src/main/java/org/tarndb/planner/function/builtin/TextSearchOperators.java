@@ -168,7 +168,7 @@ final class TextSearchOperators implements FunctionLibrary {
         float[] weights = first == 0 ? DEFAULT_WEIGHTS : weights(SqlType.elements(a.value(0)));
         TsQuery query = query(a, first + 1);
         int normalization = a.count() > first + 2 ? (int) a.integer(first + 2) : 0;
-        Ranking ranking = a.cached(query, Ranking.class, () -> new Ranking(query));
+        Ranking ranking = a.cached(query, Ranking.class, () -> new Ranking(query, a::checkCancelled));
         return byCoverDensity
                 ? ranking.byCoverDensity(vector(a, first), weights, normalization, a::checkCancelled)
                 : ranking.byFrequency(vector(a, first), weights, normalization, a::checkCancelled);
@@ -264,6 +264,7 @@ final class TextSearchOperators implements FunctionLibrary {
     private static TsVector fromArray(Arguments a) {
         TsVector.Builder result = new TsVector.Builder();
         for (Object element : SqlType.elements(a.value(0))) {
+            a.checkCancelled();
             String lexeme = (String) requireElement(element, "lexeme");
             if (lexeme.isEmpty()) {
                 throw new TarnException(ErrorCode.ZERO_LENGTH_STRING, "lexeme array may not contain empty strings");

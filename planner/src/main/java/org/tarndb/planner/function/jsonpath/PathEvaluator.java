@@ -425,6 +425,7 @@ public final class PathEvaluator {
                     throw new PathError(ErrorCode.INVALID_JSON_SUBSCRIPT, "jsonpath array subscript is out of bounds");
                 }
                 for (int i = Math.max(from, 0); i <= to && i < elements.size(); i++) {
+                    call.checkCancelled();
                     if (sink.accept(elements.get(i))) {
                         return true;
                     }

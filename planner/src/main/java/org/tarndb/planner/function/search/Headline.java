@@ -67,6 +67,7 @@ public final class Headline {
             if (word != null) {
                 position = Math.min(position + 1, TsVector.MAX_POSITION);
                 for (TsQuery lexeme : lexemes) {
+                    poll.run();
                     if (lexeme.matches(word, 0, word.length)) {
                         addHit(parser, lexeme, position);
                     }
@@ -300,6 +301,7 @@ public final class Headline {
         fragments.sort(Comparator.comparingInt(Excerpt::hits).reversed().thenComparingInt(Excerpt::words));
         int chosen = 0;
         for (Excerpt fragment : fragments) {
+            poll.run();
             if (chosen < options.maxFragments
                     && shown.get(fragment.first, fragment.last + 1).isEmpty()) {
                 showWithContext(fragment);

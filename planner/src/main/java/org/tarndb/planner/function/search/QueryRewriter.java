@@ -1,6 +1,7 @@
 package org.tarndb.planner.function.search;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -65,15 +66,25 @@ public final class QueryRewriter {
             return new Node(query, operands);
         }
 
-        Node sorted(boolean flatten) {
+        /** Merges each AND and OR with the operands that have the same operator. */
+        Node flattened(Runnable poll) {
+            poll.run();
             List<Node> result = new ArrayList<>();
             for (Node operand : operands) {
-                Node sorted = operand.sorted(flatten);
-                boolean merges = flatten && isChain(source) && sorted.source.kind() == source.kind();
-                result.addAll(merges ? sorted.operands : List.of(sorted));
+                Node flat = operand.flattened(poll);
+                result.addAll(isChain(source) && flat.source.kind() == source.kind() ? flat.operands : List.of(flat));
+            }
+            return new Node(source, result);
+        }
+
+        Node sorted(Runnable poll) {
+            poll.run();
+            List<Node> result = new ArrayList<>();
+            for (Node operand : operands) {
+                result.add(operand.sorted(poll));
             }
             if (isChain(source)) {
-                result.sort(null);
+                Quicksort.sort(result, Comparator.naturalOrder(), poll);
             }
             return new Node(source, result);
         }
@@ -124,14 +135,17 @@ public final class QueryRewriter {
     /** Restores the order that {@link #replace} needs. */
     public void normalize() {
         if (root != null) {
-            root = root.sorted(true);
+            root = root.flattened(poll).sorted(poll);
         }
     }
 
     /** Replaces each match of a target. An empty substitute removes it. */
     public void replace(TsQuery target, TsQuery substitute) {
         if (root != null && !target.isEmpty()) {
-            root = replace(root, Node.of(target).sorted(true), substitute.isEmpty() ? null : Node.grouped(substitute));
+            root = replace(
+                    root,
+                    Node.of(target).flattened(poll).sorted(poll),
+                    substitute.isEmpty() ? null : Node.grouped(substitute));
         }
     }
 
@@ -155,9 +169,9 @@ public final class QueryRewriter {
             if (found == target.operands.size()) {
                 operands = rest;
                 if (substitute != null) {
-                    inserted = substitute.sorted(false);
+                    inserted = substitute.sorted(poll);
                     operands.add(inserted);
-                    operands.sort(null);
+                    Quicksort.sort(operands, Comparator.naturalOrder(), poll);
                 }
             }
         }

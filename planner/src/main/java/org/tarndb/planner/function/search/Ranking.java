@@ -42,11 +42,15 @@ public final class Ranking {
     private final List<TsQuery> lexemes;
     private final List<TsQuery> distinct;
 
-    public Ranking(TsQuery query) {
+    public Ranking(TsQuery query, Runnable poll) {
         this.query = query;
         this.lexemes = query.lexemes();
-        Set<TsQuery> sorted = new TreeSet<>(Comparator.comparing(TsQuery::lexeme, Arrays::compareUnsigned));
-        sorted.addAll(lexemes);
+        // Of a word that occurs both with and without a prefix mark, only the first in this order counts.
+        Comparator<TsQuery> order = Comparator.comparing(TsQuery::lexeme, Arrays::compareUnsigned);
+        List<TsQuery> all = new ArrayList<>(lexemes);
+        Quicksort.sort(all, order, poll);
+        Set<TsQuery> sorted = new TreeSet<>(order);
+        sorted.addAll(all);
         this.distinct = List.copyOf(sorted);
     }
 
@@ -106,8 +110,7 @@ public final class Ranking {
             for (int i = vector.ceiling(lexeme.lexeme()); vector.matches(i, lexeme); i++) {
                 own = vector.count(i) == 0 ? stripped : vector.occurrences(i);
                 for (int[] other : earlier) {
-                    poll.run();
-                    rank = addPairs(rank, own, other, own == stripped || other == stripped, weights);
+                    rank = addPairs(rank, own, other, own == stripped || other == stripped, weights, poll);
                 }
             }
             if (own != null) {
@@ -117,9 +120,11 @@ public final class Ranking {
         return rank < 0 ? 1e-20f : rank;
     }
 
-    private static float addPairs(float before, int[] left, int[] right, boolean stripped, float[] weights) {
+    private static float addPairs(
+            float before, int[] left, int[] right, boolean stripped, float[] weights, Runnable poll) {
         float rank = before;
         for (int a : left) {
+            poll.run();
             for (int b : right) {
                 int distance = Math.abs(TsVector.position(a) - TsVector.position(b));
                 if (distance > 0 || stripped) {
@@ -192,9 +197,13 @@ public final class Ranking {
                 ResultSize.checkHeapBytes((long) HIT_BYTES * all.size());
             }
         }
-        all.sort(Hit.ORDER);
+        all.sort((a, b) -> {
+            poll.run();
+            return Hit.ORDER.compare(a, b);
+        });
         List<Hit> hits = new ArrayList<>();
         for (Hit hit : all) {
+            poll.run();
             if (hits.isEmpty() || Hit.ORDER.compare(hit, hits.get(hits.size() - 1)) != 0) {
                 hits.add(hit);
             }
