@@ -1,5 +1,14 @@
 -- The database that PgDumpTest creates in PostgreSQL and dumps.
 CREATE SCHEMA "Sales";
+CREATE EXTENSION citext;
+CREATE EXTENSION hstore;
+CREATE EXTENSION pg_trgm;
+CREATE EXTENSION unaccent;
+CREATE FUNCTION plain(text) RETURNS text IMMUTABLE RETURN unaccent('unaccent', $1);
+CREATE TABLE article (title citext PRIMARY KEY, attributes hstore CHECK (attributes ? 'a'), body text, words tsvector);
+CREATE INDEX ON article USING gin (attributes, words) WITH (fastupdate = off);
+CREATE INDEX ON article USING gin (plain(body) gin_trgm_ops);
+INSERT INTO article VALUES ('First', 'a=>"x y", b=>NULL', 'Hôtel', 'hotel:1A');
 CREATE TYPE "Sales".status AS ENUM ('new', 'paid', 'won''t pay');
 CREATE SEQUENCE ticket AS smallint INCREMENT -5 START -100 CYCLE;
 CREATE TABLE customer (

@@ -98,6 +98,17 @@ SELECT crypt('pässword', s) FROM unnest(ARRAY['$2a$04$abcdefghijklmnopqrstuu', 
 --> $2a$04$abcdefghijklmnopqrstuum174eFeoTj0DHmtuueFaS3Wde4P7wHG
 --> $5$rounds=1000$salt$8Qlrzcg02hl0iG46fyJngMlkB/56kCY.02CT4SF.pz0
 --> abRy4/6THFs9U
+SELECT n, crypt(repeat('é', n), s) FROM unnest(ARRAY[0, 17, 40]) n,
+    unnest(ARRAY['$2a$05$abcdefghijklmnopqrstuv', '$5$abcdefghijklmnopqrs', '$6$rounds=1001$salt$x']) s ORDER BY n, s;
+--> 0|$2a$05$abcdefghijklmnopqrstuu0oImNDIy4flhldV9YqunRgBAePKmw7m
+--> 0|$5$abcdefghijklmnop$p99E2fxZB/BTl9j.a2VRY5z71zEP761isnVBuiGlzV3
+--> 0|$6$rounds=1001$salt$2OHQS12mgvk5AoIw8MeMfCvLVYx7Eh58RQW1t.9PzJj1lSFoqVvGVs2IeczF9zeEKrciYB6F1.YOiP9sjM/GS0
+--> 17|$2a$05$abcdefghijklmnopqrstuu7gS059GC22l.3pDjfPQsDhv7TYYun4O
+--> 17|$5$abcdefghijklmnop$cYskUFHkID1QOG4DoW3HuRANifVc8zeHx.pEJyqkUG/
+--> 17|$6$rounds=1001$salt$FukGTxA5WtaiRuZlVE1o.KKZ77Ybo69VCI/VxhAgOZqlOsgk4NGT.48OefAIKWGZfjBZxwjHFoSnJPc0u.C6H1
+--> 40|$2a$05$abcdefghijklmnopqrstuu9CyuiEyTnupb4rnoYIlshaDzoYa6ZaS
+--> 40|$5$abcdefghijklmnop$fQBxUIAlehuq9rfA4agCoD7DeqB32/mjgFtb7pWZo01
+--> 40|$6$rounds=1001$salt$F3eAnA7RkTBKcZPt06ZIxanP6Af4OS8xXBqtZXgyD344gGeGj2owWK7hzd5cwfsMzBwHKD3X3kaqlQcrvq1hi1
 SELECT crypt('a', '');
 --> ERROR 22023
 SELECT crypt('a', '$2a$04$short');

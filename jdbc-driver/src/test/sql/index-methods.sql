@@ -80,6 +80,26 @@ ALTER TABLE d ALTER a TYPE json USING to_json(a);
 ALTER TABLE d ALTER id TYPE text;
 --> ERROR 42804
 
+-- Changing parameters
+CREATE TABLE tuned (a int[], b int UNIQUE);
+CREATE INDEX tuned_a ON tuned USING gin (a) WITH (fastupdate = on, gin_pending_list_limit = 64);
+ALTER INDEX tuned_a SET (fastupdate = off);
+ALTER INDEX tuned_b_key SET (fillfactor = 70, deduplicate_items);
+ALTER INDEX tuned_b_key RESET (deduplicate_items, nonsense);
+ALTER INDEX IF EXISTS missing SET (fillfactor = 70);
+ALTER INDEX tuned_a SET (fillfactor = 70);
+--> ERROR 22023
+ALTER INDEX tuned_b_key SET (fillfactor = 5);
+--> ERROR 22023
+BEGIN;
+ALTER INDEX tuned_a RESET (fastupdate);
+ROLLBACK;
+REINDEX INDEX CONCURRENTLY tuned_a;
+-- @reopen
+SELECT reloptions, pg_get_indexdef(oid) FROM pg_class WHERE relname IN ('tuned_a', 'tuned_b_key') ORDER BY relname;
+--> {gin_pending_list_limit=64,fastupdate=off}|CREATE INDEX tuned_a ON public.tuned USING gin (a) WITH (gin_pending_list_limit='64', fastupdate=off)
+--> {fillfactor=70}|CREATE UNIQUE INDEX tuned_b_key ON public.tuned USING btree (b) WITH (fillfactor='70')
+
 -- Arrays
 CREATE TABLE r (id int PRIMARY KEY, a int[], s varchar(200)[], n numeric(5, 2)[]);
 INSERT INTO r SELECT g, ARRAY[g % 7, 10 + g % 11, 100 + g], ARRAY['w' || g % 5], ARRAY[g] FROM generate_series(1, 300) g;

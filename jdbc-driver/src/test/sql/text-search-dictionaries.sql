@@ -50,3 +50,31 @@ SELECT to_regproc('show_limit'), 'public.show_limit'::regproc, 'public.show_limi
 --> NULL|public.show_limit|public.show_limit()
 SELECT split_part(pg_get_functiondef('public.plain'::regproc), E'\n', 5);
 --> RETURN public.unaccent('public.unaccent'::regdictionary, $1)
+
+-- The dictionary belongs to its extension
+RESET search_path;
+DROP EXTENSION unaccent CASCADE;
+SELECT 'unaccent'::regdictionary;
+--> ERROR 42704
+CREATE SCHEMA hidden;
+CREATE EXTENSION unaccent SCHEMA hidden;
+SELECT ts_lexize('unaccent', 'é');
+--> ERROR 42704
+SELECT ts_lexize('public.unaccent', 'é');
+--> ERROR 42704
+CREATE VIEW stripped AS SELECT ts_lexize('hidden.unaccent', 'é');
+DROP EXTENSION unaccent;
+--> ERROR 2BP01
+-- @reopen
+TABLE stripped;
+--> {e}
+
+-- Overloads, also of built-in functions
+CREATE EXTENSION pgcrypto;
+CREATE EXTENSION citext;
+SELECT to_regproc('gen_salt'), to_regprocedure('gen_salt(text)'), to_regproc('strpos'), to_regproc('public.strpos');
+--> NULL|gen_salt(text)|NULL|public.strpos
+SELECT to_regproc('gen_random_uuid'), to_regproc('public.gen_random_uuid'), to_regprocedure('strpos(citext, citext)');
+--> gen_random_uuid|public.gen_random_uuid|strpos(citext,citext)
+SELECT 'strpos'::regproc;
+--> ERROR 42725

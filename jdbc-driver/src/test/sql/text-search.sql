@@ -244,3 +244,20 @@ INSERT INTO page VALUES (3, 'simple');
 -- Only ASCII white space separates lexemes.
 SELECT length(E'a\u2003b c'::tsvector), numnode(E'a\u2003b'::tsquery), websearch_to_tsquery('simple', E'a\u2003b');
 --> 2|1|'a' <-> 'b'
+
+-- Operands that differ only in weights or prefixes
+SELECT n, ts_rank('c:1 cat:2 cow:3 dog:4', q), md5(ts_rewrite(q, 'dog', 'c:A')::text)
+    FROM unnest(ARRAY[6, 7, 8, 9, 12, 20, 40, 41, 42, 100]) n, LATERAL (
+        SELECT string_agg((ARRAY['c', 'dog', 'c:*', 'cow:B', 'd:*', 'cow', 'd'])[1 + (i * i + i / 3 + n) % 7], '|' ORDER BY i)::tsquery
+        FROM generate_series(1, n) i) t (q)
+    ORDER BY n;
+--> 6|0.10132118|394a87e4215f8d0165099d887303eff2
+--> 7|0.091189064|468b8583be5f10656b376fa584740b0c
+--> 8|0.10132118|2eb388feb4f4fcc7cb7d5a446a5468d3
+--> 9|0.10132118|55fa651f064a3df8a1973e5b11775370
+--> 12|0.075990885|721af2fb97560160377623aef6277a2c
+--> 20|0.06079271|d1c6dcff5c59afad7342610beb50a0da
+--> 40|0.075990885|5d2d5a4ab8984df6a03bb8a183c242c9
+--> 41|0.06079271|1ad7ea8f196bd3565f9b9df68bbb18af
+--> 42|0.045594532|ad6bd17c583a897b7d0cca999c8b6db0
+--> 100|0.075990885|902c8979e32c8189b92ab191d676afd7

@@ -321,6 +321,10 @@ option
     : identifier (EQUAL (value | DEFAULT | ON))?
     ;
 
+alterIndex
+    : ALTER INDEX ifExists? qualifiedName (SET optionList | RESET identifierList)
+    ;
+
 alterJob
     : ALTER JOB qualifiedName (action=(PAUSE | RESUME | CANCEL) | action=SET optionList)
     ;

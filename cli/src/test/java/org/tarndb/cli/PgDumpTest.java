@@ -27,11 +27,15 @@ class PgDumpTest {
             "SELECT o::text FROM \"Sales\".\"order\" o ORDER BY id",
             "SELECT r::text FROM revenue r ORDER BY id",
             "SELECT r::text FROM ranking r ORDER BY id",
+            "SELECT a::text FROM article a WHERE title = 'FIRST' AND attributes ? 'b' AND plain(body) % 'hotel'",
+            "SELECT indexdef FROM pg_indexes WHERE tablename = 'article' ORDER BY 1",
             "SELECT obj_description('customer'::regclass) || col_description('customer'::regclass, 2)",
             "INSERT INTO customer (email) VALUES ('new@example.org') RETURNING (id, tier, profile, score)::text",
             "INSERT INTO \"Sales\".\"order\" (customer, price, quantity) VALUES (3, 2, 4) RETURNING (id, ticket, total)::text");
     private static final List<String> VIOLATIONS = List.of(
             "INSERT INTO customer (email) VALUES ('BO@example.com')",
+            "INSERT INTO article VALUES ('first')",
+            "DROP EXTENSION unaccent",
             "UPDATE customer SET tier = 'other'",
             "UPDATE customer SET referrer = 99",
             "UPDATE \"Sales\".\"order\" SET id = 1",

@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.column;
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.jdbc.RouteExtension.Route;
 import org.tarndb.planner.function.Extension;
 
@@ -67,6 +70,23 @@ class ExtensionTest {
                 assertEquals(List.of("plpgsql"), column(connection, "SELECT extname FROM pg_extension"));
                 assertEquals(List.of(0, 7), column(fork, search));
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "crypt('a', gen_salt('bf', 31))",
+                "crypt('a', '$6$rounds=999999999$salt')",
+                "lower('ENDLESS')::route"
+            })
+    void timeoutStopsLongCall(String call) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:")) {
+            run(connection, "CREATE EXTENSION pgcrypto; CREATE EXTENSION routes CASCADE; SET statement_timeout = 100");
+            assertEquals(
+                    "57014",
+                    assertThrows(SQLException.class, () -> column(connection, "SELECT " + call))
+                            .getSQLState());
         }
     }
 

@@ -30,6 +30,14 @@ public final class RouteExtension implements Extension {
             }
             return new Route(List.of(text.split(">", -1)));
         }
+
+        @Override
+        public Object parse(String text, Runnable poll) {
+            while (text.equals("endless")) {
+                poll.run();
+            }
+            return parse(text);
+        }
     }
 
     private record Stops(String name, boolean isDefault) implements OperatorClass {

@@ -25,7 +25,6 @@ final class UnsupportedFeatures {
     private static final List<Feature> STATEMENTS = List.of(
             new Feature("(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:TRUSTED |PROCEDURAL )*" + OBJECTS, "$1 $2"),
             new Feature("(CLUSTER|LOAD)", "$1"),
-            new Feature("ALTER INDEX (?:IF EXISTS )?\\S+ (?:\\. \\S+ )?(SET|RESET) \\(", "ALTER INDEX ... $1"),
             new Feature("ALTER EXTENSION \\S+ (ADD|DROP)", "ALTER EXTENSION ... $1"),
             new Feature("DECLARE \\S+ (?:\\w+SENSITIVE )?(SCROLL|BINARY)", "a $1 cursor"),
             new Feature("(FETCH|MOVE) (PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|BACKWARD|-)", "$1 $2"),

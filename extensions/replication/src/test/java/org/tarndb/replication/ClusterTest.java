@@ -2,6 +2,7 @@ package org.tarndb.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.replication.TestCluster.assertFails;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -158,6 +159,18 @@ class ClusterTest {
         cluster.run(leader, "INSERT INTO g VALUES (2)");
         String drawn = "SELECT sum(drawn) FROM g WHERE twice(n) IN (2, 4)";
         assertEquals(cluster.run(leader, "SELECT sum(drawn) FROM g"), cluster.run(follower, drawn));
+        cluster.run(leader, """
+                CREATE EXTENSION citext; CREATE EXTENSION hstore; CREATE EXTENSION pg_trgm;
+                CREATE TABLE doc (name citext PRIMARY KEY, h hstore, body text);
+                CREATE INDEX pairs_idx ON doc USING gin (h);
+                INSERT INTO doc SELECT 'N' || i, hstore('k', i::text), md5(i::text) FROM generate_series(1, 500) i""");
+        cluster.run(leader, "CREATE INDEX CONCURRENTLY ON doc USING gin (body gin_trgm_ops)");
+        cluster.run(
+                leader, "ALTER INDEX pairs_idx SET (fastupdate = off); UPDATE doc SET h = 'k=>x' WHERE name = 'n7'");
+        String search = "SELECT name FROM doc WHERE h @> 'k=>x' AND body LIKE '%ceea167%'";
+        assertTrue(cluster.run(follower, "EXPLAIN " + search).contains("InvertedScan"));
+        assertEquals("N7", cluster.run(follower, search));
+        assertFails("25006", cluster.address(leader), () -> cluster.run(follower, "CREATE EXTENSION unaccent"));
         assertFails("25006", "follower", () -> cluster.run(follower, "LISTEN c"));
         cluster.run(leader, "CREATE MATERIALIZED VIEW drawn AS SELECT random() WITH NO DATA; NOTIFY c");
         cluster.run(leader, "REFRESH MATERIALIZED VIEW drawn");
@@ -200,6 +213,7 @@ class ClusterTest {
         cluster.stop("a"); // Uploads the remaining records.
         cluster.run("b", "RESTORE FROM '" + backups + "' TO '" + directory.resolve("copy") + "'");
         assertEquals("4", once(cluster.url("copy"), "SELECT count(DISTINCT id) FROM t"));
+        assertEquals("N7", once(cluster.url("copy"), search));
         once(cluster.url("copy"), "DELETE FROM t");
     }
 

@@ -40,6 +40,7 @@ statement
     | renameEnumValue
     | drop
     | rename
+    | alterIndex
     | comment
     | analyze
     | alterTable

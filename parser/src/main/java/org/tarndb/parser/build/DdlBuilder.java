@@ -22,6 +22,7 @@ import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.AlterDomain;
+import org.tarndb.parser.ast.statement.AlterIndex;
 import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
@@ -551,6 +552,16 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.ifExists() != null,
                 context.SET() != null,
                 builders.names.identifier(context.identifier()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitAlterIndex(TarnParser.AlterIndexContext context) {
+        return new AlterIndex(
+                name(context.qualifiedName()),
+                context.ifExists() != null,
+                builders.statements.options(context.optionList()),
+                context.RESET() == null ? List.of() : builders.names.list(context.identifierList()),
                 source.position(context));
     }
 

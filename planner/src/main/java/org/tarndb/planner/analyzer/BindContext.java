@@ -47,6 +47,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.ExtensionType;
+import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -489,6 +490,12 @@ public final class BindContext {
         ResolvedCall call = extensions().operator(name, types);
         use(call);
         return call;
+    }
+
+    /** Checks a literal that names the dictionary {@code unaccent}, and records the dependency on its extension. */
+    void useUnaccent(String text) {
+        extensions().requireUnaccent(text);
+        references.addExtension(RegconfigType.UNACCENT.name());
     }
 
     /** Records the dependency on the extension of a function, and returns the extension if the catalog has it. */

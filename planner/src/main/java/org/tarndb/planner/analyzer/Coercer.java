@@ -35,6 +35,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TimeZones;
@@ -138,6 +139,9 @@ public final class Coercer {
             expr = new CastExpr(new Literal(SqlType.TEXT, text), type);
         } else if (expr == null) {
             Object value = Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
+            if (RegconfigType.UNACCENT.equals(value) && !text.equals(Long.toString(RegconfigType.UNACCENT.oid()))) {
+                context.useUnaccent((String) text);
+            }
             if (!type.dependsOnZone() || hasOffsets((String) text, type, value)) {
                 return new Literal(type, value);
             }

@@ -15,6 +15,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ExtensionType;
+import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -63,6 +64,19 @@ record ExtensionScope(NameResolver names, @Nullable Predicate<SchemaObject> stor
             }
         }
         return resolve(BuiltinFunctions.REGISTRY.with(found, builtIns), symbol, types, List.of());
+    }
+
+    /** Checks that the name of the dictionary {@code unaccent} denotes that of an installed extension. */
+    void requireUnaccent(String text) {
+        List<String> parts = PgNames.split(text, 3);
+        ExtensionDef installed = names.catalog().extension(RegconfigType.UNACCENT.name());
+        if (stored == null
+                && (installed == null
+                        || !isVisible(installed, parts.size() > 1 ? parts.get(parts.size() - 2) : null))) {
+            throw new TarnException(
+                            ErrorCode.UNDEFINED_OBJECT, "text search dictionary \"" + text + "\" does not exist")
+                    .withHint("Create the extension \"unaccent\", and put its schema in the search path.");
+        }
     }
 
     private ResolvedCall resolve(

@@ -41,7 +41,7 @@ public final class PgCryptoExtension extends BundledExtension {
         d.scalar("hmac(data T, key T, algorithm text) -> bytea for text, bytea", "Keyed hash.", a -> hash(a, true));
         d.scalar("crypt(password text, salt text) -> text", "Password hash.", PgCryptoExtension::crypt);
         d.scalar(
-                        "gen_salt(algorithm text [, cost integer]) -> text",
+                        "gen_salt(algorithm text) -> text; gen_salt(algorithm text, cost integer) -> text",
                         "Random salt for `bf`, `md5`, `des`, `sha256crypt` or `sha512crypt`.",
                         PgCryptoExtension::salt)
                 .random();

@@ -10,6 +10,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.AlterCompositeType;
 import org.tarndb.parser.ast.statement.AlterDomain;
+import org.tarndb.parser.ast.statement.AlterIndex;
 import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.AlterPublication;
@@ -282,6 +283,11 @@ final class StatementTable {
                 "ALTER EXTENSION",
                 owner(ObjectType.EXTENSION, UpdateExtension::name),
                 ddl(ExtensionHandler::update));
+        define(
+                AlterIndex.class,
+                "ALTER INDEX",
+                owner(ObjectType.INDEX, AlterIndex::name),
+                ddl(ObjectCommands::alterIndex));
         define(Rename.class, node -> "ALTER " + node.type(), StatementRules::rename, ddl(ObjectCommands::rename));
         define(
                 AlterOwner.class,

@@ -125,6 +125,7 @@ class PrivilegeRulesTest {
             ALTER TABLE t OWNER TO eve
             ALTER TABLE i RENAME TO n
             ALTER INDEX t_pkey RENAME TO n
+            ALTER INDEX t_pkey RESET (fillfactor)
             ALTER SCHEMA public RENAME TO n
             ALTER SEQUENCE s RESTART
             ALTER DOMAIN d SET NOT NULL

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -153,14 +154,14 @@ public final class TableAlterations {
      *
      * @throws IllegalArgumentException if the index does not belong to the table
      */
-    public static TableDef withIndexName(TableDef table, long indexId, String name) {
+    public static TableDef withChangedIndex(TableDef table, long indexId, UnaryOperator<IndexDef> change) {
         if (table.index(indexId) == null) {
             throw new IllegalArgumentException("table " + table.name() + " has no index " + indexId);
         }
         return table.toBuilder()
                 .indexes(table.indexes().stream()
                         .map(index ->
-                                index.id() == indexId || index.replaces() == indexId ? index.withName(name) : index)
+                                index.id() == indexId || index.replaces() == indexId ? change.apply(index) : index)
                         .toList())
                 .build();
     }

@@ -143,7 +143,23 @@ public sealed interface TableChange {
             if (table.index(indexId) == null) {
                 throw conflict(table, "The renamed index was dropped.");
             }
-            return TableAlterations.withIndexName(table, indexId, name);
+            return TableAlterations.withChangedIndex(table, indexId, index -> index.withName(name));
+        }
+    }
+
+    /** Replaces the storage parameters of an index and of any replacement being built for it. */
+    @Stored(67)
+    record SetIndexParameters(
+            @Stored(1) long indexId, @Stored(2) List<String> parameters) implements TableChange {
+        @Override
+        public TableDef applyTo(TableDef table) {
+            if (table.index(indexId) == null) {
+                throw conflict(table, "The altered index was dropped.");
+            }
+            return TableAlterations.withChangedIndex(table, indexId, index -> {
+                IndexShape shape = index.shape();
+                return index.withShape(shape.withMethod(shape.method(), shape.isInverted(), parameters));
+            });
         }
     }
 

@@ -1,10 +1,13 @@
 package org.tarndb.txn.schema;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexOption;
+import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
@@ -127,6 +130,13 @@ public final class IndexEditor {
             schema.reserveName(new ObjectName(name.schema(), newName));
         }
         schema.changeTable(index.tableId(), new TableChange.RenameIndex(index.id(), newName));
+    }
+
+    /** Replaces the storage parameters of an index. Does not block writers or an online build. */
+    public void setParameters(ObjectName name, Function<IndexShape, List<String>> parameters) {
+        IndexDef index = lockIndex(name, LockMode.SHARE_UPDATE_EXCLUSIVE);
+        schema.changeTable(
+                index.tableId(), new TableChange.SetIndexParameters(index.id(), parameters.apply(index.shape())));
     }
 
     private TableDef tableOf(IndexDef index) {

@@ -659,7 +659,8 @@ public final class RunningStatement {
                 || change instanceof CatalogChange.DropCheck
                 || change instanceof CatalogChange.DropForeignKey
                 || (change instanceof CatalogChange.AlterTable alter
-                        && !(alter.change() instanceof TableChange.RenameIndex))
+                        && !(alter.change() instanceof TableChange.RenameIndex)
+                        && !(alter.change() instanceof TableChange.SetIndexParameters))
                 || (change instanceof CatalogChange.AddCheck check
                         && (table == null || !table.hasConstraint(check.check().name())))
                 || (change instanceof CatalogChange.AddForeignKey key

@@ -2,12 +2,15 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.AlterIndex;
 import org.tarndb.parser.ast.statement.Comment;
 import org.tarndb.parser.ast.statement.CreateSchema;
 import org.tarndb.parser.ast.statement.Drop;
@@ -200,6 +203,31 @@ public final class ObjectCommands {
         } else {
             ddl.schema().indexes().renameIndex(name, node.target().text());
         }
+    }
+
+    public static void alterIndex(DdlContext ddl, AlterIndex node) {
+        ObjectName name = ddl.names().resolveIndex(node.name());
+        if (node.ifExists() && !ddl.names().catalog().isNameInUse(name)) {
+            return;
+        }
+        if (index(ddl.names(), node.name()).id() == ForeignKeyDef.PRIMARY_KEY) {
+            throw errorAt(
+                    node.name(),
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "storage parameters of a primary key are not supported");
+        }
+        Set<String> replaced = new HashSet<>();
+        node.set().forEach(option -> replaced.add(option.name().text()));
+        node.reset().forEach(parameter -> replaced.add(parameter.text()));
+        ddl.schema()
+                .indexes()
+                .setParameters(
+                        name,
+                        shape -> Stream.concat(
+                                        shape.parameters().stream()
+                                                .filter(old -> !replaced.contains(old.substring(0, old.indexOf('=')))),
+                                        IndexOptions.parameters(shape.method().sqlName(), node.set()).stream())
+                                .toList());
     }
 
     public static void comment(DdlContext ddl, Comment node) {

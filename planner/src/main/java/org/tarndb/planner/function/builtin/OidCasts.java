@@ -1,7 +1,9 @@
 package org.tarndb.planner.function.builtin;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,7 +31,7 @@ record OidCasts(OidAlias alias, PgNames names) {
 
     private static final Pattern SIGNATURE = Pattern.compile("(?s)((?:[^(\"]++|\"[^\"]*+\")++)\\((.*)\\)");
 
-    /** A stored routine, or a function of an extension. */
+    /** A stored routine, a function of an extension, or a built-in function that has the name of one. */
     private record Candidate(long oid, ObjectName name, List<Long> inputs) {}
 
     /** Converts a name or an OID, and fails for an unknown name. */
@@ -83,12 +85,25 @@ record OidCasts(OidAlias alias, PgNames names) {
         List<String> schemas = parts.size() > 1
                 ? List.of(parts.get(parts.size() - 2))
                 : PgNames.lookupOrder(names.path(), names.objects().catalog());
-        return Stream.concat(
+        String name = parts.get(parts.size() - 1);
+        List<Candidate> found = Stream.concat(
                         names.findRoutines(text).stream().map(OidCasts::candidate),
                         extensionFunctions()
-                                .filter(function -> function.name.name().equals(parts.get(parts.size() - 1))
-                                        && schemas.contains(function.name.schema())))
+                                .filter(function ->
+                                        function.name.name().equals(name) && schemas.contains(function.name.schema())))
                 .toList();
+        if (found.isEmpty() || parts.size() > 1 || !BuiltinFunctions.REGISTRY.contains(name)) {
+            return found;
+        }
+        // The built-in functions of that name are further overloads, and hide those with the same parameters.
+        Map<List<Long>, Candidate> visible = new LinkedHashMap<>();
+        Stream.concat(
+                        PgFunctions.byOid().entrySet().stream()
+                                .filter(entry -> entry.getValue().name().equals(name))
+                                .map(OidCasts::candidate),
+                        found.stream())
+                .forEach(function -> visible.putIfAbsent(function.inputs, function));
+        return List.copyOf(visible.values());
     }
 
     private static Candidate candidate(RoutineDef routine) {
@@ -98,17 +113,18 @@ record OidCasts(OidAlias alias, PgNames names) {
     private Stream<Candidate> extensionFunctions() {
         return names.objects().catalog().extensions().stream()
                 .flatMap(extension -> PgFunctions.of(extension).entrySet().stream())
-                .map(entry -> new Candidate(
-                        entry.getKey(),
-                        new ObjectName(
-                                entry.getValue().schema(), entry.getValue().name()),
-                        entry.getValue().parameters().stream()
-                                .filter(FunctionInfo.Value::input)
-                                .map(value -> (long)
-                                        (value.type() == null
-                                                ? PseudoType.ANYELEMENT.oid()
-                                                : TypeOids.of(value.type())))
-                                .toList()));
+                .map(OidCasts::candidate);
+    }
+
+    private static Candidate candidate(Map.Entry<Long, FunctionInfo> entry) {
+        return new Candidate(
+                entry.getKey(),
+                new ObjectName(entry.getValue().schema(), entry.getValue().name()),
+                entry.getValue().parameters().stream()
+                        .filter(FunctionInfo.Value::input)
+                        .map(value ->
+                                (long) (value.type() == null ? PseudoType.ANYELEMENT.oid() : TypeOids.of(value.type())))
+                        .toList());
     }
 
     private String print(Candidate function) {
