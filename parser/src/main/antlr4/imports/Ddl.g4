@@ -33,7 +33,7 @@ createMaterializedView
     ;
 
 refresh
-    : REFRESH MATERIALIZED VIEW CONCURRENTLY? qualifiedName (WITH NO? DATA)?
+    : REFRESH MATERIALIZED VIEW CONCURRENTLY? qualifiedName (WITH NO? DATA)? onlineClause?
     ;
 
 checkOption
@@ -326,7 +326,7 @@ alterIndex
     ;
 
 alterJob
-    : ALTER JOB qualifiedName (action=(PAUSE | RESUME | CANCEL) | action=SET optionList)
+    : ALTER JOB qualifiedName (action=(PAUSE | RESUME | CANCEL | WAIT) | action=SET optionList)
     ;
 
 reindex

@@ -1,8 +1,12 @@
 package org.tarndb.jdbc;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -12,14 +16,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the behavior of materialized views that {@code views-materialized.sql} cannot compare with PostgreSQL. */
 class MaterializedViewTest {
     private static final String JOB = "SELECT kind || ' ' || phase FROM information_schema.tarn_jobs WHERE name = 'm'";
+
+    /** Starts a job that would take many minutes. */
+    private static final String SLOW = "REFRESH MATERIALIZED VIEW m ONLINE NOWAIT WITH (max_rows_per_second = 1)";
+
+    private static final String GROW = "INSERT INTO t SELECT generate_series(5, 1000)";
+    private static final String COUNT = "SELECT count(*) FROM m";
+    private static final String FULL_SPEED = "ALTER JOB m SET (max_rows_per_second = DEFAULT)";
 
     private Connection first;
     private Connection second;
@@ -52,6 +65,138 @@ class MaterializedViewTest {
         return values;
     }
 
+    private static void assertFails(String state, Connection connection, String... statements) {
+        assertEquals(state, assertThrows(SQLException.class, () -> run(connection, statements)).getSQLState());
+    }
+
+    @Test
+    void backgroundRefreshOutlastsItsSession() throws SQLException {
+        run(first, GROW, SLOW, "ALTER JOB m PAUSE");
+        first.close();
+        run(second, "DELETE FROM t WHERE x > 500", "SET lock_timeout = 1");
+        for (String sql : List.of(
+                SLOW, "DROP MATERIALIZED VIEW m", "ALTER TABLE m RENAME TO n", "DROP TABLE t CASCADE", "TRUNCATE t")) {
+            assertFails("55P03", second, sql);
+        }
+        assertFails("0A000", second, "ALTER JOB m SET (memory = '1MB')");
+        assertFails("57014", second, "SET statement_timeout = 1", "ALTER JOB m WAIT");
+        assertEquals(List.of("REFRESH PAUSED", "3"), run(second, "RESET ALL", JOB, COUNT));
+        run(second, FULL_SPEED, "ALTER JOB m RESUME", "ALTER JOB m WAIT", "ALTER JOB m WAIT", "ALTER JOB i WAIT");
+        assertEquals(List.of("REFRESH DONE", "1000"), run(second, JOB, COUNT));
+    }
+
+    @Test
+    void plainConcurrentRefreshOutlastsItsSession() throws SQLException {
+        run(first, "CREATE MATERIALIZED VIEW s AS SELECT x FROM t, pg_sleep(x / 1000)", "CREATE UNIQUE INDEX ON s (x)");
+        run(first, "INSERT INTO t VALUES (1000000)"); // The query now sleeps until it is canceled.
+        Statement statement = first.createStatement();
+        statement.unwrap(JobWatcher.class).setJobListener(progress -> Thread.currentThread().interrupt());
+        SQLException error =
+                assertThrows(SQLException.class, () -> statement.execute("REFRESH MATERIALIZED VIEW CONCURRENTLY s"));
+        assertTrue(Thread.interrupted());
+        assertEquals("08007", error.getSQLState());
+        first.close();
+        assertEquals(List.of("4"), run(second, "ALTER JOB s CANCEL", "SELECT count(*) FROM s"));
+    }
+
+    @Test
+    void failedBackgroundRefreshChangesNothing() throws SQLException {
+        run(first, GROW, SLOW, "ALTER JOB m CANCEL");
+        assertFails("57014", first, "ALTER JOB m WAIT");
+        Statement waiting = first.createStatement();
+        waiting.unwrap(JobWatcher.class).setJobListener(progress -> assertDoesNotThrow(waiting::cancel));
+        assertEquals(
+                "57014",
+                assertThrows(SQLException.class, () -> waiting.execute(SLOW.replace("NOWAIT", "")))
+                        .getSQLState());
+        run(first, "INSERT INTO t VALUES (1000)", "REFRESH MATERIALIZED VIEW m ONLINE NOWAIT");
+        assertFails("21000", second, "ALTER JOB m WAIT");
+        assertEquals(List.of("REFRESH CANCELED", "REFRESH CANCELED", "REFRESH FAILED", "3"), run(second, JOB, COUNT));
+        assertFails("55000", first, "DROP INDEX i", SLOW);
+        assertFails("42601", first, "REFRESH MATERIALIZED VIEW m WITH NO DATA ONLINE");
+        assertFails("25001", first, "DO 'BEGIN " + SLOW + "; END'");
+        assertFails("25001", first, "BEGIN", SLOW);
+        assertFails("25001", second, "BEGIN", "TABLE t", "ALTER JOB m WAIT");
+    }
+
+    @Test
+    void backgroundRefreshHasOwnersPrivilegesAndCallersSettings() throws SQLException {
+        run(first, "CREATE USER ann", "CREATE USER bob", "GRANT CREATE ON SCHEMA public TO ann");
+        run(first, "GRANT SELECT ON t TO ann", "SET ROLE ann", "SET app.tenant = 'a'", """
+                CREATE MATERIALIZED VIEW who AS
+                SELECT concat_ws(' ', current_user, session_user, current_setting('app.tenant'),
+                    '2020-01-01 12:00Z'::timestamptz::text, count(*)) AS line, pg_backend_pid() AS pid FROM t""");
+        run(first, "CREATE UNIQUE INDEX ON who (line)", "GRANT SELECT ON who TO bob");
+        run(second, "SET SESSION AUTHORIZATION bob", "SET app.tenant = 'b'", "SET TIME ZONE 'Asia/Tokyo'");
+        assertFails("42501", second, "REFRESH MATERIALIZED VIEW who ONLINE NOWAIT");
+        run(first, "GRANT MAINTAIN ON who TO bob");
+        assertEquals(
+                List.of("ann bob b 2020-01-01 21:00:00+09 4"),
+                run(second, "REFRESH MATERIALIZED VIEW who ONLINE", "SELECT line FROM who WHERE pid = pg_backend_pid()"));
+        assertFails("42501", second, "ALTER JOB who WAIT");
+        run(first, "ALTER JOB who WAIT", "RESET ROLE", "REVOKE SELECT ON t FROM ann");
+        assertFails("42501", first, "REFRESH MATERIALIZED VIEW who ONLINE");
+    }
+
+    @Test
+    void plainConcurrentRefreshSeesItsSession() throws SQLException {
+        run(first, "CREATE SEQUENCE q", "SELECT nextval('q')", "CREATE MATERIALIZED VIEW c AS SELECT currval('q')");
+        run(first, "CREATE UNIQUE INDEX ON c (currval)", "SELECT nextval('q')");
+        assertEquals(List.of("2"), run(first, "REFRESH MATERIALIZED VIEW CONCURRENTLY c", "TABLE c"));
+        assertFails("55000", first, "REFRESH MATERIALIZED VIEW c ONLINE");
+    }
+
+    @Test
+    void readersSeeWholeRefreshesUnderWriteLoad() throws Exception {
+        run(first, GROW, "REFRESH MATERIALIZED VIEW m");
+        FutureTask<Boolean> load = new FutureTask<>(() -> {
+            for (int i = 0; i < 30; i++) {
+                run(second, "UPDATE t SET x = x + 400");
+                assertEquals(List.of("1000 999"), run(second, "SELECT count(*) || ' ' || max(x) - min(x) FROM m"));
+            }
+            return true;
+        });
+        new Thread(load).start();
+        while (!load.isDone()) {
+            run(first, "REFRESH MATERIALIZED VIEW m ONLINE NOWAIT");
+        }
+        load.get();
+        run(first, "REFRESH MATERIALIZED VIEW CONCURRENTLY m");
+        assertEquals(List.of("12001"), run(second, "SELECT min(x) FROM m"));
+    }
+
+    @Test
+    void closeAndCrashDiscardBackgroundRefresh(@TempDir Path directory) throws Exception {
+        Path original = directory.resolve("original");
+        Path crashed = directory.resolve("crashed");
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + original)) {
+            run(connection, "CREATE TABLE t AS SELECT 0 AS x", "CREATE MATERIALIZED VIEW kept AS TABLE t");
+            run(connection, "CREATE UNIQUE INDEX ON kept (x)", GROW, SLOW.replace(" m ", " kept "));
+            String progress = "SELECT rows_done FROM information_schema.tarn_jobs";
+            while (run(connection, progress).equals(List.of("0"))) {
+                Thread.onSpinWait();
+            }
+            try (Stream<Path> files = Files.walk(original)) {
+                for (Path file : files.toList()) {
+                    Files.copy(file, crashed.resolve(original.relativize(file)));
+                }
+            }
+        }
+        for (Thread thread : Thread.getAllStackTraces().keySet()) {
+            if (thread.getName().equals("tarn-job-kept")) {
+                thread.join();
+            }
+        }
+        for (Path path : List.of(original, crashed)) {
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + path)) {
+                assertEquals(List.of("0"), run(connection, "TABLE kept", "TABLE information_schema.tarn_jobs"));
+                assertEquals(
+                        List.of("997"),
+                        run(connection, "REFRESH MATERIALIZED VIEW kept ONLINE", "SELECT count(*) FROM kept"));
+            }
+        }
+    }
+
     @Test
     void refreshBlocksNoReader() throws SQLException {
         run(first, "BEGIN", "REFRESH MATERIALIZED VIEW m");
@@ -65,7 +210,8 @@ class MaterializedViewTest {
     }
 
     @Test
-    void concurrentRefreshIsControlledLikeOtherJobs() throws Exception {
+    void refreshInTransactionIsControlledLikeOtherJobs() throws Exception {
+        first.setAutoCommit(false);
         for (String action : List.of("CANCEL", "RESUME")) {
             CompletableFuture<Boolean> paused = new CompletableFuture<>();
             FutureTask<String> refresh = new FutureTask<>(() -> {
@@ -91,6 +237,8 @@ class MaterializedViewTest {
             run(second, "ALTER JOB m " + action);
             assertEquals(action.equals("CANCEL") ? "57014" : "ok", refresh.get());
         }
+        assertEquals(List.of("3"), run(second, COUNT));
+        first.commit();
         assertEquals(List.of("REFRESH CANCELED", "REFRESH DONE", "4"), run(second, JOB, "SELECT count(*) FROM m"));
     }
 

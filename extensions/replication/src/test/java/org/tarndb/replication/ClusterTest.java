@@ -187,8 +187,20 @@ class ClusterTest {
         cluster.run(leader, "CREATE TABLE big AS SELECT n FROM generate_series(1, 5000) n");
         cluster.run(leader, "CREATE UNIQUE INDEX slow ON big (n) ONLINE NOWAIT WITH (max_rows_per_second = 1)");
         awaitBuildOnAllNodes(follower, "rows_done < rows_total AND is_built = 'NO'");
+        cluster.run(leader, "CREATE MATERIALIZED VIEW mv AS SELECT random() AS r, n FROM big; CREATE UNIQUE INDEX ON mv (n)");
+        cluster.run(leader, "REFRESH MATERIALIZED VIEW mv ONLINE");
+        String sum = "SELECT sum(r::numeric) FROM mv";
+        String refreshed = cluster.run(leader, sum);
+        assertFails("25006", "follower", () -> cluster.run(follower, "REFRESH MATERIALIZED VIEW mv ONLINE NOWAIT"));
+        cluster.run(leader, "REFRESH MATERIALIZED VIEW mv ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+        cluster.run(leader, "ALTER JOB mv PAUSE");
         cluster.run(leader, "SELECT tarn_cluster_transfer('" + follower + "')");
         assertEquals(follower, cluster.leader());
+        cluster.await(() -> cluster.run(leader, "SELECT phase FROM information_schema.tarn_jobs WHERE name = 'mv'")
+                .equals("DONE,CANCELED"));
+        assertEquals(refreshed, cluster.run(follower, sum));
+        cluster.run(follower, "REFRESH MATERIALIZED VIEW CONCURRENTLY mv");
+        assertEquals(cluster.run(follower, sum), cluster.run(leader, sum));
         assertEquals("committed", cluster.run(follower, "SELECT tarn_transaction_status('" + unchanged + "')"));
         cluster.run(follower, "ALTER JOB slow SET (max_rows_per_second = DEFAULT)");
         awaitBuildOnAllNodes(follower, "is_built = 'YES'");

@@ -218,8 +218,9 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     public Statement visitRefresh(TarnParser.RefreshContext context) {
         return new Refresh(
                 name(context.qualifiedName()),
-                context.CONCURRENTLY() != null,
+                context.CONCURRENTLY() != null || context.onlineClause() != null,
                 context.NO() == null,
+                builders.statements.online(context.onlineClause()),
                 source.position(context));
     }
 

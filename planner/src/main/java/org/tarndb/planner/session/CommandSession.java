@@ -1,16 +1,20 @@
 package org.tarndb.planner.session;
 
+import static org.tarndb.planner.session.StatementExecutor.NO_TIMEOUT;
+
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.SetConstraints;
 import org.tarndb.planner.api.JobProgress;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.statement.JobStatusListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -30,6 +34,7 @@ import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.RefreshJob;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
@@ -128,9 +133,7 @@ final class CommandSession implements SessionControl {
     /** Runs a statement that PostgreSQL excludes from transaction blocks, and commits it durably. */
     void writeAlone(String statement, Consumer<StatementScope> body) {
         requireWritable(statement);
-        if (session.inTransaction()
-                || session.executor().isNested()
-                || !session.transaction().isAlone()) {
+        if (!runsAlone()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, statement + " cannot run inside a transaction block");
         }
         session.executor().write(true, cancellation(), transaction -> {
@@ -157,6 +160,33 @@ final class CommandSession implements SessionControl {
                         transaction -> Optional.ofNullable(
                                 transaction.startJob(description(), cancellation(), settings, authorized(ddl))))
                 .orElse(null);
+    }
+
+    @Override
+    public boolean runsAlone() {
+        return !session.inTransaction()
+                && !session.executor().isNested()
+                && session.transaction().isAlone();
+    }
+
+    @Override
+    public Job launch(String name, RefreshJob job) {
+        Supplier<DefaultSession> copy = session.copyFor(job);
+        String sql = parsed.sql();
+        return job.launch(name, cancellation(), () -> {
+            try (DefaultSession worker = copy.get()) {
+                Cancellation stop = worker.newCancellation();
+                try (Cancellation.Registration link = stop.follow(job.cancellation())) {
+                    worker.execute(worker.prepare(sql, NO_TIMEOUT, stop), new Parameters(0), NO_TIMEOUT, stop)
+                            .discard();
+                }
+            }
+        });
+    }
+
+    @Override
+    public @Nullable RefreshJob backgroundJob() {
+        return session.executor().isNested() ? null : session.job();
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -50,13 +51,14 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.Cluster;
+import org.tarndb.txn.job.RefreshJob;
 import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.view.ReadView;
 
 /** The implementation of {@link Session}. It owns the parts of a session, and coordinates them when a transaction ends. */
 public final class DefaultSession implements Session {
     private final SqlEngine engine;
-    private final int processId;
+    private int processId;
     private final FunctionServices services = new FunctionServices(this);
     private final SessionObjects objects;
     private final SessionTransaction transaction;
@@ -81,6 +83,9 @@ public final class DefaultSession implements Session {
     private Consumer<Notice> notices = notice -> {};
     /** Whether the application, rather than a statement, made the session read-only. */
     private boolean readOnlyConnection;
+
+    /** The background job that this session exists for, or null. */
+    private @Nullable RefreshJob job;
 
     private boolean closed;
     private volatile boolean clusterConsole;
@@ -110,6 +115,27 @@ public final class DefaultSession implements Session {
                 new SessionInfo("tarn", SearchPath.DEFAULT, definition().name(), ZoneId.systemDefault(), services));
         this.preparer = new StatementPreparer(this);
         this.executor = new StatementExecutor(this, access);
+    }
+
+    /** Returns an action that opens, on any thread, a session with the current users and settings of this one. */
+    Supplier<DefaultSession> copyFor(RefreshJob background) {
+        Map<String, String> values = settings.inheritable();
+        Consumer<SessionIdentity> users = identity.copier();
+        ExternalAccess access = executor.access();
+        int id = processId;
+        return () -> {
+            DefaultSession copy = engine.openSession(access, List.of(), () -> {});
+            copy.job = background;
+            copy.processId = id;
+            copy.settings.inherit(values);
+            users.accept(copy.identity);
+            return copy;
+        };
+    }
+
+    @Nullable
+    RefreshJob job() {
+        return job;
     }
 
     // Statements

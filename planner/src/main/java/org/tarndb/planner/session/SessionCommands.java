@@ -153,6 +153,7 @@ final class SessionCommands {
 
     void shutdown(Shutdown node) {
         control.requireWritable("SHUTDOWN");
+        session.identity().requireUnrestricted("shut down the database"); // A job would wait for its own thread.
         session.engine().shutdown();
     }
 

@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Statement;
@@ -49,6 +50,20 @@ final class SessionIdentity {
         authenticated = user;
         setSessionUser(NONE);
         authorizer().require(ObjectAddress.DATABASE, Privilege.CONNECT);
+    }
+
+    /** Returns an action that gives a new session the current users of this one. */
+    Consumer<SessionIdentity> copier() {
+        UserDef login = authenticated;
+        UserDef user = sessionUser;
+        UserDef assumed = role;
+        return copy -> {
+            copy.loggedIn = true;
+            copy.authenticated = login;
+            copy.sessionUser = user;
+            copy.role = assumed;
+            copy.session.settings().setCurrentUser(copy.current().name());
+        };
     }
 
     boolean exists(String name) {

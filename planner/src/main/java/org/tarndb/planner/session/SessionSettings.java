@@ -575,6 +575,22 @@ final class SessionSettings {
         return name.matches("autocommit|transaction_(isolation|read_only|durability)");
     }
 
+    /** Returns the values for the session of a background job. They exclude its users and its transaction control. */
+    Map<String, String> inheritable() {
+        Map<String, String> values = new HashMap<>();
+        parameters.forEach((name, parameter) -> {
+            if (!readOnly.contains(name)
+                    && !name.matches("autocommit|transaction_(isolation|read_only)|role|session_authorization")) {
+                values.put(name, parameter.saver.get());
+            }
+        });
+        return values;
+    }
+
+    void inherit(Map<String, String> values) {
+        restore(values);
+    }
+
     /** Returns the state that {@link #rollbackTo} restores. */
     Snapshot snapshot() {
         if (afterRollback.isEmpty()) {

@@ -308,7 +308,9 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     void removeSession(DefaultSession session) {
-        shared.connections.remove(session.processId());
+        if (session.job() == null) { // A job has the process ID of the connection that started it.
+            shared.connections.remove(session.processId());
+        }
         sessions.remove(session);
     }
 

@@ -687,6 +687,10 @@ final class StatementExecutor {
         return new StatementContext(host, settings::info, parameters, cancellation, externalAccess());
     }
 
+    ExternalAccess access() {
+        return access;
+    }
+
     private ExternalAccess externalAccess() {
         if (!session.identity().isAdministrator()) {
             return ExternalAccess.NONE;

@@ -117,7 +117,8 @@ record StatementPlanner(
     }
 
     StatementPlan refresh(Refresh node) {
-        return Command.of(control -> MaterializedViews.refresh(control, node, this::sources));
+        BiFunction<ReadView, StatementContext, QueryPlanner> queries = queriesAtExecution();
+        return Command.of(control -> MaterializedViews.refresh(control, node, this::sources, queries));
     }
 
     /** Returns the planner of a query whose rows are stored. {@code stored} is null except for a materialized view. */

@@ -329,8 +329,10 @@ public final class Job {
 
     /** Returns the error of a statement that has stopped waiting: OUTCOME_UNKNOWN unless the job has left nothing. */
     public TarnException statementError(TarnException cause) {
+        TarnException failure = error;
         if (isEnded()
                 && progress.phase() != JobPhase.DONE
+                && (kind() != JobKind.REFRESH || failure == null || failure.code() != ErrorCode.OUTCOME_UNKNOWN)
                 && !existsIn(pipeline.tip())
                 && !existsIn(pipeline.confirmed())) {
             return cause;
@@ -403,8 +405,11 @@ public final class Job {
      *     {@code DATABASE_CLOSED}, {@code COMMIT_ROLLED_BACK}, or {@code OUTCOME_UNKNOWN} if the wait ends early
      */
     public void alter(UnaryOperator<JobSettings> change, Cancellation waitCancellation) {
+        if (kind() == JobKind.REFRESH) {
+            apply(RefreshJob.requireSupported(change.apply(pacer.settings())));
+            return;
+        }
         if (completesActiveIndex()
-                || kind() == JobKind.REFRESH
                 || (kind() == JobKind.FOREIGN_KEY && optionsIn(pipeline.tip()) == null)) {
             apply(change.apply(pacer.settings())); // Only an index that is being built can store settings.
             return;
@@ -505,6 +510,12 @@ public final class Job {
 
     /** Applies settings that arrived through the log, and has the job thread reexamine the catalog and its role. */
     void follow(DatabaseVersion confirmed) {
+        if (kind() == JobKind.REFRESH) { // It exists only on this node, and ends with its transaction.
+            if (!pipeline.isLeader()) {
+                cancel("this node is no longer the leader");
+            }
+            return;
+        }
         Map<String, String> options = optionsIn(confirmed);
         // Validation keeps the settings of its supporting index, but a node that lags must not stay throttled.
         if (options == null && (kind() != JobKind.FOREIGN_KEY || lacksIndexesIn(confirmed) || !pipeline.isLeader())) {

@@ -250,15 +250,37 @@ public final class Jobs implements AutoCloseable {
     }
 
     /**
-     * Lists a job that the calling statement runs itself, and must end.
+     * Creates the job of a refresh, which the caller then runs or launches.
      *
-     * @param listener receives the progress on the calling thread
+     * @param listener receives the progress on the thread that runs the refresh
      */
-    public RefreshJob startRefresh(TableDef view, Cancellation statement, Consumer<JobStatus> listener) {
-        Job job = new Job(pipeline, env, shutdown, view, new JobTarget.Refresh(objectIds.getAsLong()), Map.of());
-        RefreshJob refresh = new RefreshJob(job, statement, listener);
+    public RefreshJob newRefresh(JobSettings settings, Consumer<JobStatus> listener) {
+        return new RefreshJob(this, env.waits(), settings, shutdown.newChild(), listener);
+    }
+
+    Job listRefresh(TableDef view, JobSettings settings) {
+        Job job = new Job(
+                pipeline, env, shutdown, view, new JobTarget.Refresh(objectIds.getAsLong()), settings.toOptions());
+        job.progress().setPhase(JobPhase.SCANNING);
         track(job);
-        return refresh;
+        return job;
+    }
+
+    /** Starts a thread that {@link #close} waits for. Throws DATABASE_CLOSED or OUT_OF_MEMORY. */
+    Threads.Handle startThread(String jobName, Runnable work) {
+        lock.lock();
+        try {
+            shutdown.throwIfCancelled();
+            threads.removeIf(thread -> thread.ended().isSet());
+            try {
+                threads.add(env.threads().start("tarn-job-" + jobName, work));
+            } catch (RuntimeException | Error e) {
+                throw new TarnException(ErrorCode.OUT_OF_MEMORY, "could not start job \"" + jobName + "\": " + e, e);
+            }
+            return threads.get(threads.size() - 1);
+        } finally {
+            lock.unlock();
+        }
     }
 
     private Job start(Registration registration, Cancellation cancellation) {
@@ -405,16 +427,14 @@ public final class Jobs implements AutoCloseable {
             running.add(job);
             job.setEndAction(() -> running.remove(job));
             job.cancelIfDropped(pipeline.confirmed()); // Covers a drop confirmed before running.add().
-            threads.removeIf(thread -> thread.ended().isSet());
             JobWorker worker = worker(job);
             try {
-                threads.add(env.threads().start("tarn-job-" + job.name().name(), () -> {
+                startThread(job.name().name(), () -> {
                     worker.run();
                     completeIndexes();
-                }));
-            } catch (RuntimeException | Error e) {
-                worker.end(new TarnException(
-                        ErrorCode.OUT_OF_MEMORY, "could not start the job for " + job.describe() + ": " + e, e));
+                });
+            } catch (TarnException e) {
+                worker.end(e);
             }
         } finally {
             lock.unlock();
@@ -444,13 +464,30 @@ public final class Jobs implements AutoCloseable {
             Job other = null;
             for (Job job : jobs.values()) {
                 if (!job.isEnded() && job.name().equals(name) && job.mayExistIn(pipeline.confirmed())) {
-                    if (job.kind() != JobKind.FOREIGN_KEY && job.kind() != JobKind.ALTER_TABLE) {
+                    // A refresh releases its lock just before it ends, so the next one may already be listed.
+                    if (job.kind() != JobKind.FOREIGN_KEY && job.kind() != JobKind.ALTER_TABLE && job.kind() != JobKind.REFRESH) {
                         return job;
                     }
                     other = job;
                 }
             }
             return other;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the running job with the given name, or else the last one that has ended, or null. */
+    public @Nullable Job findLatest(ObjectName name) {
+        lock.lock();
+        try {
+            Job current = find(name);
+            return current != null
+                    ? current
+                    : jobs.values().stream()
+                            .filter(job -> job.name().equals(name))
+                            .reduce((earlier, later) -> later)
+                            .orElse(null);
         } finally {
             lock.unlock();
         }

@@ -4,7 +4,7 @@ import java.util.List;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
-/** {@code ALTER JOB name {PAUSE | RESUME | CANCEL | SET (option = value, ...)}}. */
+/** {@code ALTER JOB name {PAUSE | RESUME | CANCEL | WAIT | SET (option = value, ...)}}. */
 public record AlterJob(QualifiedName name, Action action, List<Option> options, Position position)
         implements Statement {
 
@@ -12,6 +12,7 @@ public record AlterJob(QualifiedName name, Action action, List<Option> options, 
         PAUSE,
         RESUME,
         CANCEL,
+        WAIT,
         SET
     }
 

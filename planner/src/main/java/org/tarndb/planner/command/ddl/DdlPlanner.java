@@ -110,16 +110,20 @@ public final class DdlPlanner {
         };
     }
 
-    /** Pauses, resumes, cancels or reconfigures a running job. */
+    /** Pauses, resumes, cancels, awaits or reconfigures a job. */
     public static CommandPlan alterJob(AlterJob node) {
         UnaryOperator<JobSettings> change = IndexOptions.parseChanges(node.options());
         return Command.of(session -> {
             session.requireWritable("ALTER JOB");
-            Job build = OnlineJobs.require(session, node.name());
+            Job build = OnlineJobs.require(session, node.name(), node.action() == AlterJob.Action.WAIT);
             switch (node.action()) {
                 case PAUSE -> build.alter(settings -> settings.withPaused(true), session.cancellation());
                 case RESUME -> build.alter(settings -> settings.withPaused(false), session.cancellation());
                 case CANCEL -> OnlineJobs.cancelOrThrow(build, "ALTER JOB ... CANCEL", session);
+                case WAIT -> {
+                    OnlineJobs.requireNoBlock(session, "ALTER JOB ... WAIT");
+                    build.await(session.cancellation(), session.jobListener()::onProgress);
+                }
                 case SET -> build.alter(change, session.cancellation());
             }
         });

@@ -5,19 +5,26 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.parser.ast.statement.Refresh;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -27,17 +34,24 @@ import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.RowReplacement;
 import org.tarndb.txn.RowWriter;
 import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.Jobs;
 import org.tarndb.txn.job.RefreshJob;
+import org.tarndb.txn.view.ReadView;
 
 /**
  * One execution of CREATE or REFRESH MATERIALIZED VIEW. A refresh truncates the view's table and inserts the rows of its
  * query in the session's transaction, so readers see the old rows until that commits. With CONCURRENTLY, it
- * writes only the rows that differ.
+ * writes only the rows that differ, and is a job. A background job executes the statement again in a session of its own.
  */
 public final class MaterializedViews {
+    private static final String REFRESH = "REFRESH MATERIALIZED VIEW";
+
     /** The settings under which the query runs, so that the owner's functions cannot find the caller's objects. */
     private static final Map<String, String> SETTINGS = Map.of("search_path", "pg_catalog, pg_temp");
 
@@ -90,38 +104,77 @@ public final class MaterializedViews {
         }
     }
 
+    /**
+     * Executes REFRESH.
+     *
+     * @param queries creates a planner for the view's query
+     */
     public static void refresh(
-            SessionControl session, Refresh node, Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources) {
+            SessionControl session,
+            Refresh node,
+            Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources,
+            BiFunction<ReadView, StatementContext, QueryPlanner> queries) {
         MaterializedViews execution = new MaterializedViews(session, sources);
-        boolean succeeded = false;
-        TarnException failure = null;
-        try {
-            DdlContext.run(session, ddl -> execution.refresh(ddl, node));
-            succeeded = true;
-        } catch (TarnException e) {
-            failure = e;
-            throw e;
-        } finally {
-            if (execution.job != null) {
-                execution.job.end(succeeded, failure);
+        Runnable statement = () -> DdlContext.run(session, ddl -> execution.refresh(ddl, node));
+        Jobs jobs = session.database().jobs();
+        OnlineClause online = node.online();
+        execution.job = session.backgroundJob();
+        if (execution.job != null || !node.concurrently()) {
+            statement.run();
+        } else if (online != null || (session.runsAlone() && !execution.needsSession(node, queries))) {
+            OnlineJobs.requireNoTransaction(session, REFRESH + (online == null ? "" : " ... ONLINE"));
+            JobSettings settings = online == null ? JobSettings.DEFAULT : IndexOptions.ofNewIndex(online.options(), true);
+            Job job = session.launch(
+                    resolve(DdlContext.names(session), node).name().name(), jobs.newRefresh(settings, status -> {}));
+            if (online == null || !online.nowait()) {
+                OnlineJobs.await(List.of(job), REFRESH, session);
             }
+        } else {
+            execution.job = jobs.newRefresh(JobSettings.DEFAULT, session.jobListener()::onProgress);
+            execution.job.run(statement);
         }
     }
 
-    private void refresh(DdlContext ddl, Refresh node) {
-        SchemaObject found = ddl.names().find(node.name());
+    /** Returns whether a view's query may use the temporary tables, advisory locks or other state of its session. */
+    private boolean needsSession(Refresh node, BiFunction<ReadView, StatementContext, QueryPlanner> queries) {
+        AtomicBoolean stateful = new AtomicBoolean(true);
+        try (Pin pin = session.database().stores().pin()) {
+            ReadView current = session.view();
+            NameResolver names = new NameResolver(current.catalog(), session.searchPath());
+            if (names.find(node.name()) instanceof TableDef view && view.query() != null) {
+                StoredSql sql = requireNonNull(view.query());
+                session.runAs(ownerOf(view, current.catalog()), SETTINGS, session.cancellation(), context -> {
+                    QueryPlanner planner = queries.apply(current, context);
+                    planner.context().inStoredSql(sql, () -> planner.plan(parse(sql)));
+                    stateful.set(planner.context().isStateful()
+ || context.session().services().isSeeded());
+                });
+            }
+        }
+        return stateful.get();
+    }
+
+    private static Query parse(StoredSql sql) {
+        return (Query) new SqlParser().parse(sql.text());
+    }
+
+    private static long ownerOf(TableDef view, Catalog catalog) {
+        return catalog.access().acl(ObjectAddress.of(view)).owner();
+    }
+
+    private static TableDef resolve(NameResolver names, Refresh node) {
+        SchemaObject found = names.find(node.name());
         if (found != null && found.kind().hasRows() && found.kind() != ObjectKind.MATERIALIZED_VIEW) {
             throw StatementErrors.unsupported("refreshing " + found.describe(), node.name());
         }
-        TableDef view = ddl.schema().lockToRefresh((TableDef)
-                ObjectHandler.of(ObjectType.MATERIALIZED_VIEW).resolve(ddl.names(), node.name()));
-        if (node.concurrently()) {
+        return (TableDef) ObjectHandler.of(ObjectType.MATERIALIZED_VIEW).resolve(names, node.name());
+    }
+
+    private void refresh(DdlContext ddl, Refresh node) {
+        TableDef view = ddl.schema().lockToRefresh(resolve(ddl.names(), node));
+        if (job != null) {
             requireConcurrent(view, node);
-            if (job == null) {
-                job = session.database()
-                        .jobs()
-                        .startRefresh(view, session.cancellation(), session.jobListener()::onProgress);
-            }
+            job.register(view, session.cancellation());
         }
         if (!node.withData() || !view.isPopulated()) {
             ddl.schema().clearMaterializedView(view, node.withData());
@@ -155,8 +208,8 @@ public final class MaterializedViews {
     /** Runs the query of a view as the view's owner, and replaces the rows. */
     private void fill(DdlContext ddl, TableDef view) {
         StoredSql sql = requireNonNull(view.query());
-        Query query = (Query) new SqlParser().parse(sql.text());
-        long owner = ddl.catalog().access().acl(ObjectAddress.of(view)).owner();
+        Query query = parse(sql);
+        long owner = ownerOf(view, ddl.catalog());
         RowAssembler assembler = new RowAssembler(view, List.of());
         RowWriter writer = ddl.scope().rows();
         RefreshJob running = job;

@@ -4,16 +4,19 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.job.Job;
+import org.tarndb.txn.job.JobKind;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.Jobs;
 
@@ -42,24 +45,27 @@ final class OnlineJobs {
     }
 
     /**
-     * Returns the running job with a name, which the current user must be allowed to control.
+     * Returns the job with a name, which the current user must be allowed to control.
      *
+     * @param orEnded whether to return the last job that has ended if none is running
      * @throws TarnException OBJECT_NOT_IN_STATE if the name denotes an object without a job, or else UNDEFINED_OBJECT
      */
-    static Job require(SessionControl session, QualifiedName name) {
+    static Job require(SessionControl session, QualifiedName name, boolean orEnded) {
         NameResolver names = DdlContext.names(session);
         Jobs jobs = session.database().jobs();
+        Function<ObjectName, @Nullable Job> find = orEnded ? jobs::findLatest : jobs::find;
         Predicate<ObjectName> exists = candidate ->
                 names.catalog().isNameInUse(candidate) || names.catalog().tableOfConstraint(candidate) != null;
-        ObjectName resolved = names.resolve(name, exists.or(candidate -> jobs.find(candidate) != null));
-        Job job = jobs.find(resolved);
+        ObjectName resolved = names.resolve(name, exists.or(candidate -> find.apply(candidate) != null));
+        Job job = find.apply(resolved);
         if (job == null) {
             throw exists.test(resolved)
                     ? errorAt(name, ErrorCode.OBJECT_NOT_IN_STATE, "job \"" + resolved + "\" is not running")
                     : errorAt(name, ErrorCode.UNDEFINED_OBJECT, "job \"" + name + "\" does not exist")
                             .withHint("The view information_schema.tarn_jobs lists the jobs.");
         }
-        session.authorizer().requireOwner(session.authorizer().catalog().addressOfTable(job.tableId()));
+        Authorizer user = session.authorizer();
+        user.requireOwner(user.catalog().addressOfTable(job.tableId()));
         return job;
     }
 
@@ -160,7 +166,7 @@ final class OnlineJobs {
         try {
             job.await(session.cancellation(), session.jobListener()::onProgress);
         } catch (TarnException e) {
-            if (!job.isEnded()) {
+            if (!job.isEnded() || (job.kind() == JobKind.REFRESH && e.code() == ErrorCode.OUTCOME_UNKNOWN)) {
                 throw job.statementError(e);
             }
         }

@@ -16,6 +16,7 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.RefreshJob;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
@@ -51,6 +52,16 @@ public interface SessionControl {
     /** Runs DDL in its own transaction, through {@link Transaction#startJob}. No transaction may be open. */
     @Nullable
     Job startJob(JobSettings settings, Consumer<StatementScope> ddl);
+
+    /** Executes the statement again on a job's thread, in a new session with this one's user and settings. */
+    Job launch(String name, RefreshJob job);
+
+    /** Returns the job if this is the execution that {@link #launch} has started, or else null. */
+    @Nullable
+    RefreshJob backgroundJob();
+
+    /** Returns whether the statement is a transaction by itself, and not part of a function or a statement list. */
+    boolean runsAlone();
 
     /**
      * Returns what DDL would do.
