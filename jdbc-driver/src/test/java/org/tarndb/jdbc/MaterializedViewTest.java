@@ -66,7 +66,10 @@ class MaterializedViewTest {
     }
 
     private static void assertFails(String state, Connection connection, String... statements) {
-        assertEquals(state, assertThrows(SQLException.class, () -> run(connection, statements)).getSQLState());
+        assertEquals(
+                state,
+                assertThrows(SQLException.class, () -> run(connection, statements))
+                        .getSQLState());
     }
 
     @Test
@@ -90,7 +93,9 @@ class MaterializedViewTest {
         run(first, "CREATE MATERIALIZED VIEW s AS SELECT x FROM t, pg_sleep(x / 1000)", "CREATE UNIQUE INDEX ON s (x)");
         run(first, "INSERT INTO t VALUES (1000000)"); // The query now sleeps until it is canceled.
         Statement statement = first.createStatement();
-        statement.unwrap(JobWatcher.class).setJobListener(progress -> Thread.currentThread().interrupt());
+        statement
+                .unwrap(JobWatcher.class)
+                .setJobListener(progress -> Thread.currentThread().interrupt());
         SQLException error =
                 assertThrows(SQLException.class, () -> statement.execute("REFRESH MATERIALIZED VIEW CONCURRENTLY s"));
         assertTrue(Thread.interrupted());
@@ -132,7 +137,10 @@ class MaterializedViewTest {
         run(first, "GRANT MAINTAIN ON who TO bob");
         assertEquals(
                 List.of("ann bob b 2020-01-01 21:00:00+09 4"),
-                run(second, "REFRESH MATERIALIZED VIEW who ONLINE", "SELECT line FROM who WHERE pid = pg_backend_pid()"));
+                run(
+                        second,
+                        "REFRESH MATERIALIZED VIEW who ONLINE",
+                        "SELECT line FROM who WHERE pid = pg_backend_pid()"));
         assertFails("42501", second, "ALTER JOB who WAIT");
         run(first, "ALTER JOB who WAIT", "RESET ROLE", "REVOKE SELECT ON t FROM ann");
         assertFails("42501", first, "REFRESH MATERIALIZED VIEW who ONLINE");
@@ -250,6 +258,17 @@ class MaterializedViewTest {
         // A refresh replaces even the rows that its read snapshot lacks.
         run(second, "REFRESH MATERIALIZED VIEW CONCURRENTLY m", "COMMIT");
         assertEquals(List.of("1 500"), run(first, "SELECT min(x) || ' ' || count(*) FROM m"));
+    }
+
+    @Test
+    void openResultSetDoesNotPreventDdl() throws SQLException {
+        first.setAutoCommit(false);
+        try (Statement statement = first.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT t.x FROM t JOIN m USING (x) ORDER BY 1")) {
+            run(first, "TRUNCATE t", "REFRESH MATERIALIZED VIEW m", "DROP TABLE t CASCADE");
+            assertTrue(rows.next() && rows.next() && rows.next());
+            assertEquals(3, rows.getInt(1));
+        }
     }
 
     @Test

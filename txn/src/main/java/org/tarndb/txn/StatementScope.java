@@ -1,6 +1,7 @@
 package org.tarndb.txn;
 
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -83,6 +84,11 @@ public final class StatementScope {
 
     RunningStatement statement() {
         return statement;
+    }
+
+    /** Keeps the statement's DDL from altering, indexing, dropping or truncating some tables (rule N6). */
+    public void setTablesInUse(LongPredicate tables) {
+        statement.setTablesInUse(tables);
     }
 
     /** Returns the DDL operations. */

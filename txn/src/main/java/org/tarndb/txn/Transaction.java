@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -331,17 +330,6 @@ public final class Transaction {
             throw rollBackIfFatal(e);
         } finally {
             endStatement(frame, outer, done);
-        }
-    }
-
-    /** Runs nested statements, which must not alter the tables that their callers use (rule N6). */
-    public <T> T whileUsing(LongPredicate tables, Supplier<T> statements) {
-        LongPredicate outer = state.tablesOfCallers;
-        state.tablesOfCallers = tables;
-        try {
-            return statements.get();
-        } finally {
-            state.tablesOfCallers = outer;
         }
     }
 

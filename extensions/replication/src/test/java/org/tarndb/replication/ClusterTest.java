@@ -187,7 +187,9 @@ class ClusterTest {
         cluster.run(leader, "CREATE TABLE big AS SELECT n FROM generate_series(1, 5000) n");
         cluster.run(leader, "CREATE UNIQUE INDEX slow ON big (n) ONLINE NOWAIT WITH (max_rows_per_second = 1)");
         awaitBuildOnAllNodes(follower, "rows_done < rows_total AND is_built = 'NO'");
-        cluster.run(leader, "CREATE MATERIALIZED VIEW mv AS SELECT random() AS r, n FROM big; CREATE UNIQUE INDEX ON mv (n)");
+        cluster.run(
+                leader,
+                "CREATE MATERIALIZED VIEW mv AS SELECT random() AS r, n FROM big; CREATE UNIQUE INDEX ON mv (n)");
         cluster.run(leader, "REFRESH MATERIALIZED VIEW mv ONLINE");
         String sum = "SELECT sum(r::numeric) FROM mv";
         String refreshed = cluster.run(leader, sum);

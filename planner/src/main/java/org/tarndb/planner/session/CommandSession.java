@@ -215,6 +215,8 @@ final class CommandSession implements SessionControl {
     private StatementBody<Boolean> authorized(Consumer<StatementScope> body) {
         return scope -> {
             context.setView(scope.view());
+            scope.setTablesInUse(
+                    id -> context.isUsedByCaller(id) || session.objects().usesTable(id));
             if (session.identity().isAdministrator()) {
                 body.accept(scope);
             } else {

@@ -12,6 +12,7 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.RowBuffer;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -42,6 +43,9 @@ final class DefaultPortal implements Portal {
     private @Nullable Rows rows;
     private long updateCount;
 
+    /** The plan of a SELECT, which its statement may since have replaced. Null for other statements. */
+    private @Nullable PlannedStatement query;
+
     /** The rows that have been read so far, if the portal can move backward. */
     private @Nullable RowBuffer history;
 
@@ -59,6 +63,17 @@ final class DefaultPortal implements Portal {
         this.parameters = parameters;
         this.binaryColumns = binaryColumns;
         this.cancellation = cancellation;
+        rememberQuery();
+    }
+
+    private void rememberQuery() {
+        DefaultPreparedSql prepared = statement.prepared();
+        query = prepared != null && prepared.isSelect() ? prepared.planned() : null;
+    }
+
+    /** Returns whether the portal is a query of a table. A cursor that has outlasted its transaction is only a copy. */
+    boolean usesTable(long id) {
+        return query != null && !failed && lifetime != Lifetime.UNTIL_CLOSED && query.usesTable(id);
     }
 
     Cancellation cancellation() {
@@ -117,6 +132,7 @@ final class DefaultPortal implements Portal {
             failed = true;
             Result result = execute(onDemand);
             failed = false;
+            rememberQuery();
             rows = result.rows();
             updateCount = Math.max(0, result.updateCount());
         }
@@ -137,6 +153,7 @@ final class DefaultPortal implements Portal {
     /** Starts the portal with the result of a routine's query. It can move backward if it has a buffer. */
     void start(Rows result, @Nullable RowBuffer buffer) {
         skip(statement.command());
+        rememberQuery();
         rows = result;
         history = buffer;
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.session.DefaultPortal.Lifetime;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.ErrorCode;
@@ -26,6 +27,10 @@ final class SessionObjects {
     private final Map<String, DefaultNamedStatement> statements = new HashMap<>();
     private final Map<String, DefaultPortal> portals = new HashMap<>();
     private @Nullable DefaultPortal unnamedPortal;
+
+    /** The plans of the queries that routines are reading row by row, as in a FOR loop. */
+    private final Map<Rows, PlannedStatement> loops = new IdentityHashMap<>(2);
+
     private final RetainedMemory.Account retained;
     private final IdentityHashMap<Object, Footprint> reservations = new IdentityHashMap<>();
     private long namedBytes;
@@ -96,6 +101,29 @@ final class SessionObjects {
         return portals.get(name) == portal;
     }
 
+    /** Returns a view of a routine's query, which counts as an open cursor until it is closed. */
+    Rows asLoop(Rows rows, PlannedStatement query) {
+        loops.put(rows, query);
+        return new ForwardingRows(rows) {
+            @Override
+            public boolean next() {
+                return rows.next();
+            }
+
+            @Override
+            public void close() {
+                loops.remove(rows);
+                rows.close();
+            }
+        };
+    }
+
+    /** Returns whether an open cursor or loop reads a table. As in PostgreSQL, it does even after its last row. */
+    boolean usesTable(long id) {
+        return portals.values().stream().anyMatch(portal -> portal.usesTable(id))
+                || loops.values().stream().anyMatch(query -> query.usesTable(id));
+    }
+
     /** Returns an unused name for a cursor that a routine opens. */
     String newPortalName() {
         String name;
@@ -147,6 +175,9 @@ final class SessionObjects {
     /** Closes all portals, except for cursors WITH HOLD that a committed transaction declared. */
     void endTransaction(boolean committed) {
         closePortal("");
+        if (!loops.isEmpty()) {
+            loops.clear(); // A loop that outlasts its transaction has read all its rows.
+        }
         if (!portals.isEmpty()) {
             Map.copyOf(portals).forEach((name, portal) -> {
                 if (committed && portal.lifetime() == Lifetime.UNTIL_ROLLBACK) {

@@ -788,7 +788,11 @@ final class StatementExecutor {
                 suspendAutoCommit(caller);
                 return call(() -> prepared, values, Mode.NORMAL, 0); // It must precede the start of the transaction.
             }
-            return call(() -> prepared, values, readOnly, maxRows);
+            Result result = call(() -> prepared, values, readOnly, maxRows);
+            Rows rows = result.rows();
+            return maxRows == ON_DEMAND && rows != null && prepared.isSelect()
+                    ? Result.ofRows(session.objects().asLoop(rows, prepared.planned()))
+                    : result;
         }
 
         @Override
@@ -861,11 +865,7 @@ final class StatementExecutor {
                 return call(statement, values, onDemand ? Mode.READ_ONLY_CURSOR : Mode.READ_ONLY, limit);
             }
             joinTransaction();
-            return transaction
-                    .current()
-                    .whileUsing(
-                            caller::usesTable,
-                            () -> call(statement, values, onDemand ? Mode.CURSOR : Mode.NORMAL, limit));
+            return call(statement, values, onDemand ? Mode.CURSOR : Mode.NORMAL, limit);
         }
 
         private Result call(Supplier<DefaultPreparedSql> statement, Parameters values, Mode mode, long limit) {

@@ -409,8 +409,7 @@ public final class Job {
             apply(RefreshJob.requireSupported(change.apply(pacer.settings())));
             return;
         }
-        if (completesActiveIndex()
-                || (kind() == JobKind.FOREIGN_KEY && optionsIn(pipeline.tip()) == null)) {
+        if (completesActiveIndex() || (kind() == JobKind.FOREIGN_KEY && optionsIn(pipeline.tip()) == null)) {
             apply(change.apply(pacer.settings())); // Only an index that is being built can store settings.
             return;
         }

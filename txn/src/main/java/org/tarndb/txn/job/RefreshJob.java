@@ -93,7 +93,8 @@ public final class RefreshJob {
             try {
                 waits.await(registered, Waits.NO_DEADLINE);
             } catch (InterruptedException e) {
-                cancellation.cancel(new TarnException(ErrorCode.INTERRUPTED, "interrupted while starting a refresh", e));
+                cancellation.cancel(
+                        new TarnException(ErrorCode.INTERRUPTED, "interrupted while starting a refresh", e));
                 waits.awaitUninterruptibly(thread.ended());
                 Thread.currentThread().interrupt();
             }

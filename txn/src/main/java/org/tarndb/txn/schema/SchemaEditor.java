@@ -164,7 +164,7 @@ public final class SchemaEditor {
      * At READ COMMITTED, the statement then reads a version that includes the previous refresh.
      */
     public TableDef lockToRefresh(TableDef view) {
-        statement.requireUnusedByOuter(view.id());
+        statement.requireUnused(view.id());
         if (!statement.lockBeforeReading(view.id(), LockMode.SHARE_ROW_EXCLUSIVE)
                 && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
             throw StatementRestart.INSTANCE;
@@ -409,9 +409,9 @@ public final class SchemaEditor {
                 disabledKeyIds));
     }
 
-    /** Throws OBJECT_IN_USE if an enclosing statement uses a table, or deferred triggers or checks are pending for it. */
+    /** Throws OBJECT_IN_USE if an enclosing statement or a cursor uses a table, or deferred triggers or checks are pending for it. */
     public void requireNoPendingEvents(SchemaObject table) {
-        statement.requireUnusedByOuter(table.id());
+        statement.requireUnused(table.id());
         new DeferredTriggers(statement).requireNone(table);
     }
 

@@ -60,7 +60,7 @@ public final class DdlRecorder {
     private boolean canDefer(long id) {
         return transaction.deferred().covers(id)
                 || (isShared(id)
-                        && !statement.isUsedByOuter(id)
+                        && !statement.isInUse(id)
                         && !transaction.changes().writeSet().contains(id)
                         && !transaction.context().locks.holds(transaction.owner(), LockKey.table(id), LockMode.SHARE));
     }

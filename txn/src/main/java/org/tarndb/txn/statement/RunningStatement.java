@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -56,6 +57,7 @@ public final class RunningStatement {
     private final @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
     private final StatementValues values = new StatementValues(this);
     private KeyMoves.@Nullable Reader keyMoves;
+    private LongPredicate tablesInUse = id -> false;
     private @Nullable DdlRecorder recorder;
     private boolean allowsOuterUse;
     /** The definitions that {@link #lockForWriting} has accepted. */
@@ -446,18 +448,36 @@ public final class RunningStatement {
         modes.keySet().forEach(transaction::addExclusiveTable);
     }
 
-    /** Throws OBJECT_IN_USE if an enclosing statement is using a table or has checks pending for it (rule N6). */
+    /** Throws OBJECT_IN_USE if an enclosing statement is writing to a table or has checks pending for it (rule N6). */
     public void requireUnusedByOuter(long tableId) {
-        if (!allowsOuterUse && isUsedByOuter(tableId)) {
-            throw new TarnException(
-                    ErrorCode.OBJECT_IN_USE,
-                    "cannot alter a table that is being used by active queries in this session");
+        if (!allowsOuterUse && isWrittenByOuter(tableId)) {
+            throw tableInUse();
         }
     }
 
-    boolean isUsedByOuter(long tableId) {
+    /** Acts like {@link #requireUnusedByOuter}, and also rejects a table that the session is reading. */
+    public void requireUnused(long tableId) {
+        if (isInUse(tableId)) {
+            throw tableInUse();
+        }
+    }
+
+    public void setTablesInUse(LongPredicate tables) {
+        tablesInUse = tables;
+    }
+
+    private static TarnException tableInUse() {
+        return new TarnException(
+                ErrorCode.OBJECT_IN_USE, "cannot alter a table that is being used by active queries in this session");
+    }
+
+    boolean isInUse(long tableId) {
+        return tablesInUse.test(tableId) || isWrittenByOuter(tableId);
+    }
+
+    private boolean isWrittenByOuter(long tableId) {
         StatementFrame frame = transaction.frame();
-        return transaction.tablesOfCallers.test(tableId) || (frame != null && frame.isUsedByOuter(tableId));
+        return frame != null && frame.isUsedByOuter(tableId);
     }
 
     /** Takes locks for a change that an enclosing statement can ignore, which is exempt from rule N6. */

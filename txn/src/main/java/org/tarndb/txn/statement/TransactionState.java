@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,9 +66,6 @@ public final class TransactionState extends ActiveTransaction {
     private long statementCount;
     /** The innermost running statement, or null between statements. */
     private @Nullable StatementFrame frame;
-
-    /** The IDs of the tables that the callers of the running statement name. */
-    public LongPredicate tablesOfCallers = id -> false;
 
     private @Nullable Runnable writeListener;
     private @Nullable SortFiles commitFiles;

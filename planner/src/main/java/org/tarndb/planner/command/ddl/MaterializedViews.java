@@ -33,7 +33,6 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.RowReplacement;
 import org.tarndb.txn.RowWriter;
@@ -123,7 +122,8 @@ public final class MaterializedViews {
             statement.run();
         } else if (online != null || (session.runsAlone() && !execution.needsSession(node, queries))) {
             OnlineJobs.requireNoTransaction(session, REFRESH + (online == null ? "" : " ... ONLINE"));
-            JobSettings settings = online == null ? JobSettings.DEFAULT : IndexOptions.ofNewIndex(online.options(), true);
+            JobSettings settings =
+                    online == null ? JobSettings.DEFAULT : IndexOptions.ofNewIndex(online.options(), true);
             Job job = session.launch(
                     resolve(DdlContext.names(session), node).name().name(), jobs.newRefresh(settings, status -> {}));
             if (online == null || !online.nowait()) {
@@ -147,7 +147,7 @@ public final class MaterializedViews {
                     QueryPlanner planner = queries.apply(current, context);
                     planner.context().inStoredSql(sql, () -> planner.plan(parse(sql)));
                     stateful.set(planner.context().isStateful()
- || context.session().services().isSeeded());
+                            || context.session().services().isSeeded());
                 });
             }
         }

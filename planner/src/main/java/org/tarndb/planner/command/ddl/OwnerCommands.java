@@ -34,6 +34,7 @@ public final class OwnerCommands {
             default -> {
                 SchemaObject object = ddl.lockToAlter(node.name(), node.type(), node.ifExists());
                 if (object != null) {
+                    ddl.schema().requireNoPendingEvents(object);
                     alter(ddl, object, owner);
                 }
             }

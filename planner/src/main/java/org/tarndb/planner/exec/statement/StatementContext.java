@@ -160,9 +160,14 @@ public final class StatementContext implements PooledContext, VersionResolver {
         tables = ids;
     }
 
-    /** Returns whether the plan of this statement or of one of its callers names a table. */
-    public boolean usesTable(long id) {
-        return tables.test(id) || (caller != null && caller.usesTable(id));
+    /** Returns whether the plan of one of this statement's callers names a table. */
+    public boolean isUsedByCaller(long tableId) {
+        for (StatementContext outer = caller; outer != null; outer = outer.caller) {
+            if (outer.tables.test(tableId)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns whether this statement or one of its callers is a read-only nested statement. */
