@@ -9,7 +9,7 @@ import org.tarndb.storage.error.TarnException;
 /**
  * The status of a job at one point in time: a row of {@code information_schema.tarn_jobs}.
  *
- * @param indexId the ID of the job: that of its index, foreign key, table change or refresh
+ * @param indexId the ID of the job: that of its index, foreign key or table change, or a new one for a refresh
  * @param phase the current phase; {@code PAUSED} as soon as a pause is requested
  * @param metrics progress and performance counters
  * @param waitReason the reason for waiting, or null if the job is not waiting
