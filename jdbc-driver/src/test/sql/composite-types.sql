@@ -411,3 +411,9 @@ CREATE DOMAIN required_int AS int NOT NULL;
 CREATE TABLE embedded_row (a int);
 CREATE TABLE embedding_row (r embedded_row);
 ALTER TABLE embedded_row ADD list required_int[];
+
+-- A printed view keeps the difference between a null row and a row with null fields
+CREATE TYPE couple AS (a int, b int);
+CREATE VIEW couples AS SELECT NULL IS DISTINCT FROM c AS present FROM (SELECT NULL::couple AS c) AS q;
+SELECT substring(pg_get_viewdef('couples') FROM 'SELECT (.*) AS present');
+--> (c IS DISTINCT FROM NULL)

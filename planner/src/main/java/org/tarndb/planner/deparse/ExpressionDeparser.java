@@ -646,15 +646,12 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitIsDistinctFrom(IsDistinctFrom node) {
-        if (node.right() instanceof Literal.NullLiteral
-                && term(node.left()).base().kind() == TypeKind.ROW) {
-            return is(term(node.left()), node.negated(), "DISTINCT FROM NULL");
-        }
         if (node.left() instanceof Literal.NullLiteral || node.right() instanceof Literal.NullLiteral) {
-            return is(
-                    resolve(term(node.right() instanceof Literal.NullLiteral ? node.left() : node.right())),
-                    !node.negated(),
-                    "NULL");
+            Term other = resolve(term(node.right() instanceof Literal.NullLiteral ? node.left() : node.right()));
+            // IS NULL would test the fields of a row.
+            return other.base().kind() == TypeKind.ROW
+                    ? is(other, node.negated(), "DISTINCT FROM NULL")
+                    : is(other, !node.negated(), "NULL");
         }
         List<Expression> left = node.left() instanceof RowConstructor row && node.right() instanceof RowConstructor
                 ? row.values()
