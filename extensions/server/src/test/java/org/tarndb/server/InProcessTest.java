@@ -139,6 +139,11 @@ class InProcessTest {
                 insert.execute();
             }
             assertEquals("{\"a\": 1},null", run(embedded, "TABLE t"));
+            try (PreparedStatement update = embedded.prepareStatement("UPDATE t SET j = jsonb_build_array(?)")) {
+                update.setObject(1, json);
+                update.execute();
+            }
+            assertEquals("[{\"a\": 1}]", run(embedded, "SELECT DISTINCT j FROM t"));
         }
         properties.setProperty("lock_timout", "1s");
         assertState("08001", () -> DriverManager.getConnection("jdbc:tarn:mem:", properties));

@@ -43,6 +43,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayBuilder;
 import org.tarndb.storage.type.ArrayShape;
+import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.ExtensionType;
@@ -51,6 +52,7 @@ import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.ZonedTimes;
 
@@ -313,10 +315,20 @@ public final class JavaValues {
         return ofArray(value);
     }
 
-    /** Uses reflection, because the driver does not depend on pgjdbc. The statement determines the type. */
-    private static SqlValue ofPgObject(Class<?> type, Object value) throws SQLException {
+    /**
+     * Uses reflection, because the driver does not depend on pgjdbc. The value remains a string, which the statement
+     * converts, if its type is not built in or its meaning depends on the session.
+     */
+    private static SqlValue ofPgObject(Class<?> pgObject, Object value) throws SQLException {
         try {
-            return infer(type.getMethod("getValue").invoke(value));
+            String text = (String) pgObject.getMethod("getValue").invoke(value);
+            SqlType type = text == null
+                    ? null
+                    : BuiltinTypes.parse(
+                            String.valueOf(pgObject.getMethod("getType").invoke(value)));
+            return type == null || type.isPseudoType() || type.dependsOnZone() || TextStyle.isAmbiguous(text, type)
+                    ? infer(text)
+                    : new SqlValue(type.unconstrained(), type.unconstrained().parse(text, ZoneOffset.UTC));
         } catch (ReflectiveOperationException e) {
             throw unknownClass(value);
         }
