@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import static org.tarndb.planner.analyzer.SettingValues.parseBoolean;
 
+import java.math.BigDecimal;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -21,9 +22,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -55,17 +56,8 @@ import org.tarndb.txn.schema.OnlineDdl;
 
 /** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
 final class SessionSettings {
-    private static final Pattern DURATION = Pattern.compile("(0[0-7]{0,11}|[1-9]\\d{0,9}) *(ms|s|min|h|d|)");
     private static final Pattern QUOTED_ZONE = Pattern.compile("<[+-][\\d:]+>([+-]?\\d\\d?(:\\d\\d){0,2})");
     private static final Pattern INTERVAL_ZONE = Pattern.compile("(?i)interval\\s*'([^']*)'");
-    /** The milliseconds in each unit, largest first. */
-    private static final List<Map.Entry<String, Long>> UNITS = List.of(
-            Map.entry("d", 86_400_000L),
-            Map.entry("h", 3_600_000L),
-            Map.entry("min", 60_000L),
-            Map.entry("s", 1000L),
-            Map.entry("ms", 1L));
-
     private static final int MAX_CUSTOM_PARAMETERS = 10_000;
     private static final long MAX_CUSTOM_CHARS = Runtime.getRuntime().maxMemory() / 128;
     /** The server reports some values in a message that libpq limits to 30,000 bytes. */
@@ -142,7 +134,7 @@ final class SessionSettings {
         define(
                 "work_mem",
                 "0",
-                () -> printSize(session.memory().operatorLimitBytes()),
+                () -> StoredSettings.printInteger(session.memory().operatorLimitBytes(), "B"),
                 text -> session.memory().setOperatorLimitBytes(parseSize("work_mem", text)));
         define(
                 "online_ddl",
@@ -270,9 +262,9 @@ final class SessionSettings {
                 () -> print(style().bytea()),
                 text -> setStyle(style().withBytea(parse("bytea_output", text, TextStyle.ByteaOutput.values()))));
         define("extra_float_digits", "1", () -> String.valueOf(style().extraFloatDigits()), text -> {
-            String digits = validate(
+            BigDecimal digits = validate(
                     "extra_float_digits", text, value -> StoredSettings.parseNumber(value, true, "-15", "3", ""));
-            setStyle(style().withExtraFloatDigits(Integer.parseInt(digits)));
+            setStyle(style().withExtraFloatDigits(digits.intValue()));
         });
     }
 
@@ -673,7 +665,7 @@ final class SessionSettings {
                 text -> storedValues.put(name, validate(name, text, setting.parser())));
     }
 
-    private static String validate(String name, String text, UnaryOperator<String> parser) {
+    private static <T> T validate(String name, String text, Function<String, T> parser) {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException e) {
@@ -729,7 +721,7 @@ final class SessionSettings {
     private void setTimeZone(String text) {
         Matcher quoted = QUOTED_ZONE.matcher(text);
         Matcher interval = INTERVAL_ZONE.matcher(text);
-        if (text.matches("[+-]?(0?\\d|1[0-5])(\\.\\d+)?")) {
+        if (text.matches("[+-]?(\\d{1,9}(\\.\\d*)?|\\.\\d+)")) {
             setOffset((long) (Double.parseDouble(text) * 3600));
         } else if (interval.matches()) {
             Interval offset = (Interval) SqlType.INTERVAL.parse(interval.group(1), ZoneOffset.UTC);
@@ -773,50 +765,20 @@ final class SessionSettings {
     }
 
     private static long parseDuration(String name, String text) {
-        Matcher matcher = DURATION.matcher(text.strip());
-        long millis = matcher.matches()
-                ? Long.decode(matcher.group(1))
-                        * UNITS.stream()
-                                .filter(unit -> unit.getKey().equals(matcher.group(2)))
-                                .mapToLong(Map.Entry::getValue)
-                                .findFirst()
-                                .orElse(1)
-                : -1;
-        if (millis < 0 || millis > Integer.MAX_VALUE) {
-            throw invalidValue(name, text).withHint("Specify milliseconds or a value such as '5s', up to 24 days.");
-        }
-        return TimeUnit.MILLISECONDS.toNanos(millis);
+        return TimeUnit.MILLISECONDS.toNanos(
+                validate(name, text, value -> StoredSettings.parseNumber(value, true, "0", "", "ms"))
+                        .longValue());
     }
 
     /** Parses a size in bytes. The default unit is kilobytes. */
     private static long parseSize(String name, String text) {
-        Matcher matcher = Pattern.compile("(0[0-7]{0,9}|[1-9]\\d{0,8}) *(b|kb|mb|gb|)")
-                .matcher(text.strip().toLowerCase(Locale.ROOT));
-        if (!matcher.matches()) {
-            throw invalidValue(name, text).withHint("Specify a size such as '64MB'.");
-        }
-        return Long.decode(matcher.group(1))
-                << switch (matcher.group(2)) {
-                    case "b" -> 0;
-                    case "mb" -> 20;
-                    case "gb" -> 30;
-                    default -> 10;
-                };
-    }
-
-    private static String printSize(long bytes) {
-        List<String> units = List.of("B", "kB", "MB", "GB");
-        int unit = Math.min(Long.numberOfTrailingZeros(bytes) / 10, units.size() - 1);
-        return bytes == 0 ? "0" : (bytes >> (10 * unit)) + units.get(unit);
+        return (long) (1024
+                * validate(name, text, value -> StoredSettings.parseNumber(value, false, "0", "2147483647", "kB"))
+                        .doubleValue());
     }
 
     private static String printDuration(long nanos) {
-        long millis = nanos == Waits.NO_DEADLINE ? 0 : TimeUnit.NANOSECONDS.toMillis(nanos);
-        return UNITS.stream()
-                .filter(unit -> millis > 0 && millis % unit.getValue() == 0)
-                .map(unit -> millis / unit.getValue() + unit.getKey())
-                .findFirst()
-                .orElse("0");
+        return StoredSettings.printInteger(nanos == Waits.NO_DEADLINE ? 0 : TimeUnit.NANOSECONDS.toMillis(nanos), "ms");
     }
 
     private static String print(SearchPath path) {

@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.ZoneOffset;
@@ -156,7 +157,11 @@ final class StoredSettings {
                 requireSupported(name, word, type[1]);
                 yield word.matches("on|off") ? word : text;
             }
-            default -> parseNumber(text, type[0].equals("int"), type[1], type[2], type[3]);
+            default ->
+                print(
+                        parseNumber(text, type[0].equals("int"), type[1], type[2], type[3]),
+                        type[0].equals("int"),
+                        type[3]);
         };
     }
 
@@ -168,23 +173,33 @@ final class StoredSettings {
         }
     }
 
-    /** Returns a number as SHOW prints it, in the largest unit that divides it. */
-    static String parseNumber(String text, boolean integer, String min, String max, String baseUnit) {
+    /** Parses a number with an optional unit, and converts it to the base unit. An empty {@code max} is the type's. */
+    static BigDecimal parseNumber(String text, boolean integer, String min, String max, String baseUnit) {
         Matcher matcher = NUMBER.matcher(text);
         require(matcher.matches(), "The value must be a number.");
-        List<Map.Entry<String, Long>> units =
-                baseUnit.isEmpty() ? List.of() : UNITS.get(baseUnit.endsWith("B") ? 0 : 1);
-        BigDecimal base = baseUnit.equals("8kB") ? BigDecimal.valueOf(8192) : size(baseUnit, units, BigDecimal.ONE);
-        BigDecimal number = new BigDecimal(matcher.group(1))
-                .multiply(size(matcher.group(2), units, base))
-                .divide(base, MathContext.DECIMAL64);
+        String digits = matcher.group(1);
+        BigDecimal number = (integer && digits.matches("[+-]?0\\d+")
+                        ? new BigDecimal(new BigInteger(digits, 8))
+                        : new BigDecimal(digits))
+                .multiply(size(matcher.group(2).isEmpty() ? baseUnit : matcher.group(2), baseUnit))
+                .divide(size(baseUnit, baseUnit), MathContext.DECIMAL64);
         number = integer ? number.setScale(0, RoundingMode.HALF_EVEN) : number;
         double limit = !max.isEmpty() ? Double.parseDouble(max) : integer ? Integer.MAX_VALUE : Double.MAX_VALUE;
         require(
                 number.doubleValue() >= Double.parseDouble(min) && number.doubleValue() <= limit,
                 "The value must be at least " + min + (max.isEmpty() ? "." : " and at most " + max + "."));
-        for (Map.Entry<String, Long> unit : units) {
-            BigDecimal[] parts = number.multiply(base).divideAndRemainder(BigDecimal.valueOf(unit.getValue()));
+        return number;
+    }
+
+    static String printInteger(long number, String baseUnit) {
+        return print(BigDecimal.valueOf(number), true, baseUnit);
+    }
+
+    /** Returns a number as SHOW prints it, in the largest unit that divides it. */
+    private static String print(BigDecimal number, boolean integer, String baseUnit) {
+        for (Map.Entry<String, Long> unit : units(baseUnit)) {
+            BigDecimal[] parts =
+                    number.multiply(size(baseUnit, baseUnit)).divideAndRemainder(BigDecimal.valueOf(unit.getValue()));
             if (number.signum() > 0 && parts[1].signum() == 0) {
                 return parts[0].toBigInteger() + unit.getKey();
             }
@@ -194,10 +209,14 @@ final class StoredSettings {
                 : SqlType.REAL.format(number.doubleValue(), ZoneOffset.UTC, TextStyle.DEFAULT.withExtraFloatDigits(0));
     }
 
-    private static BigDecimal size(String unit, List<Map.Entry<String, Long>> units, BigDecimal otherwise) {
-        return unit.isEmpty()
-                ? otherwise
-                : units.stream()
+    private static List<Map.Entry<String, Long>> units(String baseUnit) {
+        return baseUnit.isEmpty() ? List.of() : UNITS.get(baseUnit.endsWith("B") ? 0 : 1);
+    }
+
+    private static BigDecimal size(String unit, String baseUnit) {
+        return unit.isEmpty() || unit.equals("8kB")
+                ? BigDecimal.valueOf(unit.isEmpty() ? 1 : 8192)
+                : units(baseUnit).stream()
                         .filter(entry -> entry.getKey().equals(unit))
                         .map(entry -> BigDecimal.valueOf(entry.getValue()))
                         .findFirst()
