@@ -169,3 +169,34 @@ FROM unnest('{2011-03-26 23:30, 2011-03-27 02:30, 2012-07-01 00:00, 2014-10-26 0
 --> 2012-06-30 20:00:00+00|2012-07-01 04:00:00
 --> 2014-10-25 20:30:00+00|2014-10-26 03:30:00
 --> 2014-10-25 22:30:00+00|2014-10-26 04:30:00
+
+-- Numbers
+SET TIME ZONE -17;
+SELECT timestamptz '2020-01-01 00:00+00'::text;
+--> 2019-12-31 07:00:00-17
+SET TIME ZONE '.5';
+SELECT timestamptz '2020-01-01 00:00+00'::text;
+--> 2020-01-01 00:30:00+00:30
+SET TIME ZONE 'UTC';
+SET lock_timeout = '1.5s';
+SET work_mem = '1.5MB';
+SET geqo_effort = '010';
+SELECT current_setting('lock_timeout'), current_setting('work_mem'), current_setting('geqo_effort');
+--> 1500ms|1536kB|8
+
+-- An index or a generated column cannot depend on the format of dates
+CREATE INDEX ON days ((d::text));
+--> ERROR 42P17
+CREATE INDEX ON days ((d || label));
+--> ERROR 42P17
+CREATE INDEX ON days (d) WHERE label::interval > '1 day';
+--> ERROR 42P17
+ALTER TABLE days ADD parsed date GENERATED ALWAYS AS (label::date) STORED;
+--> ERROR 42P17
+CREATE FUNCTION day_text(date) RETURNS text IMMUTABLE RETURN $1::text;
+CREATE INDEX ON days (day_text(d)) WHERE d > '01/02/2020';
+ALTER TABLE days ADD printed text GENERATED ALWAYS AS (day_text(d)) STORED;
+CREATE TABLE counts (n int);
+CREATE INDEX ON counts ((n::text));
+ALTER TABLE counts ALTER n TYPE interval USING make_interval(days => n);
+--> ERROR 42P17

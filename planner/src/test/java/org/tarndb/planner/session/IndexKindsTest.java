@@ -230,7 +230,7 @@ class IndexKindsTest {
     void rejectsRowWhoseExpressionFails() {
         client.run("UPDATE t SET n = 1 WHERE n = 0");
         client.run("CREATE INDEX i ON t (100 / n)");
-        client.run("CREATE INDEX j ON t (id) WHERE CAST(status AS DATE) IS NULL OR n = 5 ONLINE NOWAIT");
+        client.run("CREATE INDEX j ON t (id) WHERE CAST(status AS INT) IS NULL OR n = 5 ONLINE NOWAIT");
         client.run("BEGIN");
         client.run("INSERT INTO t VALUES (7, 'x', NULL, 7)");
         TarnException e = client.fails(ErrorCode.DIVISION_BY_ZERO, "INSERT INTO t VALUES (8, 'x', NULL, 0)");

@@ -222,6 +222,7 @@ final class ColumnDefinitions {
         if (Exprs.dependsOnSession(withoutDomainChecks(bound))) {
             throw errorAt(value, ErrorCode.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
         }
+        StoredExpressions.rejectStyledCasts(ddl.newBindContext(), row, "generation expression", value);
         return column.withDefault(ddl.store(value, table, row, context));
     }
 

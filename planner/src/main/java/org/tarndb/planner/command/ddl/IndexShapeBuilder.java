@@ -219,6 +219,8 @@ final class IndexShapeBuilder {
             check.accept(
                     new RowExpressionBinder(table, description, new SqlParser().parseExpression(sql.text()), routines));
         }
+        StoredExpressions.rejectStyledCasts(
+                BindContext.of(catalog, statement.session().searchPath()), table, description, node);
         new RowExpressionService().compile(table, sql.text(), List.copyOf(routines));
         uses.addAll(sql.uses());
         return sql.text();

@@ -13,9 +13,13 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.constraint.TriggerConditions;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.builtin.OperatorClasses;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
@@ -29,7 +33,9 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.IndexMethod;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.schema.SchemaEditor;
 
@@ -109,6 +115,26 @@ final class StoredExpressions {
         TriggerCommands.rewrite(schema, current, sql -> rewriters.rewrite(sql, TRIGGER_CONDITION));
     }
 
+    /** Rejects conversions between text and dates or intervals, except in functions that are declared immutable. */
+    static void rejectStyledCasts(BindContext context, TableDef table, String description, Expression node) {
+        Expr bound = new ExpressionBinder(context.withoutInlining(), RowScope.of(table, null), description)
+                .bindOperand(node);
+        rejectStyledCasts(bound, description, node);
+    }
+
+    private static void rejectStyledCasts(Expr bound, String description, Expression node) {
+        Exprs.forEach(bound, part -> {
+            if (part instanceof CastExpr cast
+                    && Exprs.usesColumns(cast)
+                    && Casts.dependsOnStyle(cast.operand().type(), cast.type())
+                    && (TextStyle.appliesToInput(cast.operand().type()) || TextStyle.appliesToInput(cast.type()))) {
+                throw StatementErrors.errorAt(
+                                node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
+                        .withDetail("Its result depends on DateStyle or IntervalStyle.");
+            }
+        });
+    }
+
     /**
      * Checks that the index expressions that reference a column remain valid if the column's type changes.
      *
@@ -170,6 +196,15 @@ final class StoredExpressions {
                         .bindCondition();
                 new RowExpressionService()
                         .compile(changed, predicate, index.shape().routines());
+            }
+            for (String sql : index.shape().routines().isEmpty() ? index.shape().expressions() : List.<String>of()) {
+                Expression node = new SqlParser().parseExpression(sql);
+                rejectStyledCasts(
+                        new RowExpressionBinder(changed, "index expression", node)
+                                .bind()
+                                .expr(),
+                        "index expression",
+                        node);
             }
         } catch (TarnException e) {
             throw e.wrap(
