@@ -52,15 +52,4 @@ abstract class BundledExtension implements Extension {
                         "Compares in sort order.",
                         a -> test.test(type.compare(a.value(0), a.value(1)))));
     }
-
-    /** Converts to lower case as the SQL function {@code lower} does, one code point at a time. */
-    static String lower(String text) {
-        StringBuilder result = new StringBuilder(text.length());
-        for (int i = 0; i < text.length(); ) {
-            int codePoint = text.codePointAt(i);
-            result.appendCodePoint(Character.toLowerCase(codePoint));
-            i += Character.charCount(codePoint);
-        }
-        return result.toString();
-    }
 }

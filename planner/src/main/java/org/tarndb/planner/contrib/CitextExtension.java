@@ -1,6 +1,7 @@
 package org.tarndb.planner.contrib;
 
 import static org.tarndb.planner.function.builtin.BuiltinFunctions.call;
+import static org.tarndb.storage.type.Collation.lower;
 
 import java.util.ArrayList;
 import java.util.Iterator;

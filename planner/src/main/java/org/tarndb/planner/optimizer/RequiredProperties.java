@@ -20,11 +20,6 @@ record RequiredProperties(List<SortKey> order, double rows) {
         return new RequiredProperties(newOrder, rows);
     }
 
-    /** Returns the same order with no row limit. */
-    RequiredProperties withoutRowLimit() {
-        return new RequiredProperties(order, Double.POSITIVE_INFINITY);
-    }
-
     boolean hasOrder() {
         return !order.isEmpty();
     }

@@ -80,11 +80,6 @@ public record IndexDef(
         return new IndexDef(id, name, tableId, shape, constraint, state, changed, replaces);
     }
 
-    /** Returns a copy that is marked as the replacement for the specified index. */
-    public IndexDef asReplacementFor(long indexId) {
-        return new IndexDef(id, name, tableId, shape, constraint, state, options, indexId);
-    }
-
     public IndexDef withState(IndexState changed) {
         return new IndexDef(id, name, tableId, shape, constraint, changed, options, replaces);
     }

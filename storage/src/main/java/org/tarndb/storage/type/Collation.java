@@ -27,6 +27,15 @@ public enum Collation {
         return types.stream().map(Collation::of).max(Comparator.naturalOrder()).orElse(DEFAULT);
     }
 
+    /** Converts to lower case one code point at a time. {@link String#toLowerCase} also considers the context. */
+    public static String lower(String text) {
+        StringBuilder result = new StringBuilder(text.length());
+        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+            result.appendCodePoint(Character.toLowerCase(text.codePointAt(i)));
+        }
+        return result.toString();
+    }
+
     /** Returns a string or string array type with this collation. Returns any other type unchanged. */
     public SqlType applyTo(SqlType type) {
         if (of(type) == this || !type.baseType().kind().isCharacter()) {

@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
@@ -168,9 +170,8 @@ class RebaseTest {
     /** The old and new trees share no nodes, so the budget would not bound the cost of comparing them. */
     @Test
     void givesUpWhenIndexTreeIsReplaced() {
-        IndexDef replacement = new IndexDef(
-                        9, "plain", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.BUILDING)
-                .asReplacementFor(2);
+        IndexShape shape = new IndexShape(List.of(new IndexColumn(1, false, false)), false);
+        IndexDef replacement = new IndexDef(9, "plain", 1, shape, false, IndexState.BUILDING, new TreeMap<>(), 2);
         DatabaseVersion base = ChangeApplier.apply(
                 apply(empty(), put(WriteSet.EMPTY, 2, 5L)),
                 Changes.ofCatalog(new CatalogChange.CreateIndex(replacement)));

@@ -44,6 +44,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
@@ -522,7 +523,7 @@ final class ObjectFunctions implements FunctionLibrary {
         for (boolean reserved : List.of(true, false)) {
             for (String word : Identifiers.keywords(reserved)) {
                 rows.put(word, new @Nullable Object[] {
-                    TextFunctions.lower(word), reserved ? "R" : "U", reserved ? "reserved" : "unreserved"
+                    Collation.lower(word), reserved ? "R" : "U", reserved ? "reserved" : "unreserved"
                 });
             }
         }

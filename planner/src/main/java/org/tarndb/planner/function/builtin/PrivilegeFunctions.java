@@ -24,6 +24,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
 
@@ -198,7 +199,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
         }
         long role = found == null ? UserDef.PUBLIC_ID : found;
         boolean result = false;
-        for (String item : TextFunctions.lower(a.text(a.count() - 1)).split(",", -1)) {
+        for (String item : Collation.lower(a.text(a.count() - 1)).split(",", -1)) {
             result |= switch (item.strip().replaceFirst("^(member|usage|set) with (admin|grant) option$", "*")) {
                 case "member" ->
                     user.isAdministrator()
@@ -255,7 +256,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
 
     private static boolean has(Arguments a, Authorizer user, ObjectKind kind, @Nullable ObjectAddress object) {
         boolean result = false;
-        for (String item : TextFunctions.lower(a.text(a.count() - 1)).split(",", -1)) {
+        for (String item : Collation.lower(a.text(a.count() - 1)).split(",", -1)) {
             Privilege privilege = Privilege.find(item.replace(GRANT_OPTION, "").strip());
             if (privilege == null || !kind.privileges().contains(privilege)) {
                 throw new TarnException(

@@ -14,6 +14,7 @@ import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.TypeOids;
@@ -255,7 +256,7 @@ final class SystemFunctions implements FunctionLibrary {
     }
 
     private static @Nullable String setting(Arguments a, boolean optional) {
-        String value = services(a).setting(TextFunctions.lower(a.text(0)));
+        String value = services(a).setting(Collation.lower(a.text(0)));
         if (value == null && !optional) {
             throw new TarnException(
                     ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + a.text(0) + "\"");
@@ -267,6 +268,6 @@ final class SystemFunctions implements FunctionLibrary {
         if (a.isNull(0)) {
             throw new TarnException(ErrorCode.NULL_VALUE_NOT_ALLOWED, "SET requires parameter name");
         }
-        return services(a).set(TextFunctions.lower(a.text(0)), (String) a.get(1), !a.isNull(2) && a.bool(2));
+        return services(a).set(Collation.lower(a.text(0)), (String) a.get(1), !a.isNull(2) && a.bool(2));
     }
 }

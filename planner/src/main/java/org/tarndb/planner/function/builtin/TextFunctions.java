@@ -339,10 +339,6 @@ final class TextFunctions implements FunctionLibrary {
                 && Character.getType((int) codePoint) != Character.SURROGATE;
     }
 
-    static String lower(String text) {
-        return map(text, Character::toLowerCase);
-    }
-
     /** Converts to lower case in the collation of a call. */
     static String lower(String text, Arguments a) {
         return mapCase(text, Character::toLowerCase, a);

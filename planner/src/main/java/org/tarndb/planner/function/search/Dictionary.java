@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.RegconfigType;
 
@@ -160,11 +161,8 @@ public final class Dictionary {
         byte[] lower = Arrays.copyOfRange(text, from, to);
         for (int i = 0; i < lower.length; i++) {
             if (lower[i] < 0) {
-                StringBuilder result = new StringBuilder();
-                new String(lower, StandardCharsets.UTF_8)
-                        .codePoints()
-                        .forEach(c -> result.appendCodePoint(Character.toLowerCase(c)));
-                return result.toString().getBytes(StandardCharsets.UTF_8);
+                return Collation.lower(new String(lower, StandardCharsets.UTF_8))
+                        .getBytes(StandardCharsets.UTF_8);
             }
             if (lower[i] >= 'A' && lower[i] <= 'Z') {
                 lower[i] = (byte) (lower[i] + 'a' - 'A');
