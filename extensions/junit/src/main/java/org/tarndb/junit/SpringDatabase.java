@@ -111,8 +111,8 @@ final class SpringDatabase implements DisposableBean {
     }
 
     /**
-     * Returns the last value of each sequence that has allocated blocks. Hibernate keeps the rest
-     * of a block for later tests, and would generate duplicates if the sequence returned that block again.
+     * Returns the last value of each sequence that has allocated blocks. Hibernate keeps the rest of a block for later
+     * tests, and would generate duplicates if the sequence returned that block again.
      */
     private static Map<String, Long> blockSequences(Connection connection) throws SQLException {
         Map<String, Long> values = new HashMap<>();

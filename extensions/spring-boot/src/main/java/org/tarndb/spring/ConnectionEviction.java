@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
-/** A post-processor that keeps HikariCP from closing a connection after SQLSTATE 0A000. Libraries try optional features and continue with the same connection. */
+/** A post-processor that keeps HikariCP from closing a connection after a library has tried an unsupported feature. */
 final class ConnectionEviction implements BeanPostProcessor {
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {

@@ -80,7 +80,7 @@ public final class ArrayShape implements Comparable<ArrayShape> {
         return size == 0 ? EMPTY : new ArrayShape(narrowLengths, narrowBounds, (int) size);
     }
 
-    /** Throws LIMIT_EXCEEDED if an array cannot have so many dimensions. */
+    /** Throws LIMIT_EXCEEDED if the count exceeds {@link #MAX_DIMENSIONS}. */
     public static void checkDimensions(int count) {
         if (count > MAX_DIMENSIONS) {
             throw new TarnException(
@@ -173,7 +173,7 @@ public final class ArrayShape implements Comparable<ArrayShape> {
         };
     }
 
-    /** Returns the items along the first dimension of a value: its elements, or sub-arrays if it has more dimensions. */
+    /** Returns the items along the first dimension: the elements, or the sub-arrays of a multidimensional value. */
     public static List<@Nullable Object> items(Object array) {
         return split(array, of(array).dimensions() - 1);
     }

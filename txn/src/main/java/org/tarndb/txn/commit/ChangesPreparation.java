@@ -40,7 +40,7 @@ import org.tarndb.txn.view.WriteSet;
 final class ChangesPreparation implements Preparation {
     /** The largest write set that is applied under the latch, which takes about 0.1 ms. */
     static final long SMALL_ROWS = 64;
-    /** A few milliseconds of work. A rebase gains nothing below that, because concurrent commits are as large. */
+    /** The most inverted index entries to apply under the latch (a few milliseconds). A rebase would cost as much. */
     private static final long SMALL_INVERTED_ENTRIES = 16_384;
 
     /** The maximum number of concurrently changed tree entries that a rebase copies under the latch. */

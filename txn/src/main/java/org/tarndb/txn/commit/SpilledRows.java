@@ -41,7 +41,7 @@ final class SpilledRows {
     /** The number of times that a build may outdate an index layer before the commit restarts that build. */
     private static final int MAX_ATTEMPTS = 3;
 
-    /** Between the sizes for a word and for a trigram. */
+    /** An estimate between the length of a word and the one byte that each trigram adds. */
     private static final int ROW_BYTES_PER_KEY = 4;
 
     private record IndexLayer(BuildCursor cursor, UnaryOperator<SortedStore> changes, int attempts) {}

@@ -48,7 +48,7 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
         return def != null && def.isActive();
     }
 
-    /** Returns the number of rows up to and including the build cursor, which is an estimate for a partial or inverted index. */
+    /** Returns the number of rows that the build cursor covers. For a partial or inverted index, it is an estimate. */
     long rowsCovered() {
         return (definition().shape().predicate() == null
                                 && !entries().isInverted()
