@@ -191,3 +191,54 @@ SELECT relname, reltype <> c.oid, reltype::regtype, typrelid = c.oid, typarray::
 --> with_row_type|true|with_row_type|true|with_row_type[]|NULL
 SELECT atttypid::regtype FROM pg_attribute WHERE attrelid = 'own_row_type'::regclass AND attnum = 1;
 --> with_row_type
+
+-- Built-in functions have signatures, and OID alias types compare with each other.
+SELECT typname FROM pg_type WHERE typinput = 'array_in(cstring,oid,integer)'::regprocedure AND typelem IN (16, 23) ORDER BY 1;
+--> _bool
+--> _int4
+SELECT typinput::regprocedure, typoutput::regprocedure, typreceive::regprocedure, typsend::regprocedure FROM pg_type WHERE oid IN (23, 1007, 1043, 1700, 2249, 3904) ORDER BY oid;
+--> int4in(cstring)|int4out(integer)|int4recv(internal)|int4send(integer)
+--> array_in(cstring,oid,integer)|array_out(anyarray)|array_recv(internal,oid,integer)|array_send(anyarray)
+--> varcharin(cstring,oid,integer)|varcharout(character varying)|varcharrecv(internal,oid,integer)|varcharsend(character varying)
+--> numeric_in(cstring,oid,integer)|numeric_out(numeric)|numeric_recv(internal,oid,integer)|numeric_send(numeric)
+--> record_in(cstring,oid,integer)|record_out(record)|record_recv(internal,oid,integer)|record_send(record)
+--> range_in(cstring,oid,integer)|range_out(anyrange)|range_recv(internal,oid,integer)|range_send(anyrange)
+SELECT 'enum_in(cstring, oid)'::regprocedure::regproc, 'pg_catalog.int4in(cstring)'::regprocedure = 'int4in'::regproc, 'pi()'::regprocedure, 'initcap(text)'::regprocedure;
+--> enum_in|true|pi()|initcap(text)
+SELECT 'int4in'::regproc IN ('int4in(cstring)'::regprocedure, 'pi()'::regprocedure), 'pg_type'::regclass > 'int'::regtype, 'pg_type'::regclass = 'pi'::regproc, ARRAY['pi'::regproc]::regprocedure[];
+--> true|true|false|{pi()}
+SELECT 'pg_type'::regclass::regtype;
+--> ERROR 42846
+SELECT proname, prorettype::regtype, oidvectortypes(proargtypes) FROM pg_proc WHERE proname IN ('array_in', 'boolout', 'time_recv') ORDER BY 1;
+--> array_in|anyarray|cstring, oid, integer
+--> boolout|cstring|boolean
+--> time_recv|time without time zone|internal, oid, integer
+SELECT oid, typname, typlen, typtype FROM pg_type WHERE oid IN ('cstring'::regtype, 'internal'::regtype) ORDER BY 1;
+--> 2275|cstring|-2|p
+--> 2281|internal|8|p
+
+-- An empty array has no element that could carry a modifier.
+CREATE TABLE empty_defaults (a varchar(5)[] DEFAULT ARRAY[]::varchar(5)[], b numeric(4, 1)[] DEFAULT ARRAY[1]::numeric(4, 1)[]);
+SELECT pg_get_expr(adbin, adrelid), pg_get_expr(adbin, adrelid, true) FROM pg_attrdef WHERE adrelid = 'empty_defaults'::regclass ORDER BY adnum;
+--> (ARRAY[]::character varying[])::character varying(5)[]|ARRAY[]::character varying[]::character varying(5)[]
+--> ARRAY[(1)::numeric(4,1)]|ARRAY[1::numeric(4,1)]
+
+-- Constants in definitions follow the session's output styles.
+CREATE TABLE styled (i interval DEFAULT '1 day 2 hours', d date DEFAULT '2001-02-03' CHECK (d > '2000-01-31'), b bytea DEFAULT 'ab', a interval[] DEFAULT '{1 year}', f float8 DEFAULT '0.30000000000000004');
+CREATE VIEW styled_view AS SELECT interval '90 minutes' AS i;
+BEGIN;
+SET LOCAL intervalstyle = iso_8601;
+SET LOCAL bytea_output = escape;
+SET LOCAL datestyle = 'ISO, DMY';
+SET LOCAL extra_float_digits = 0;
+SELECT column_default FROM information_schema.columns WHERE table_name = 'styled' ORDER BY ordinal_position;
+--> 'P1DT2H'::interval
+--> '2001-02-03'::date
+--> 'ab'::bytea
+--> '{P1Y}'::interval[]
+--> '0.3'::double precision
+SELECT pg_get_constraintdef(oid), pg_get_viewdef('styled_view') FROM pg_constraint WHERE conrelid = 'styled'::regclass;
+--> CHECK ((d > '2000-01-31'::date))| SELECT 'PT1H30M'::interval AS i;
+COMMIT;
+SELECT pg_get_viewdef('styled_view');
+-->  SELECT '01:30:00'::interval AS i;

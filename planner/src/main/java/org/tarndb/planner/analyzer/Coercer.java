@@ -85,13 +85,11 @@ public final class Coercer {
     }
 
     private Expr convert(Expr expr, SqlType type) {
-        if (type.kind() == TypeKind.OID_ALIAS) {
-            return Call.of(type.shortName(), coerce(expr, expr.type().kind().isInteger() ? SqlType.OID : SqlType.TEXT));
-        }
-        if (type.baseType().kind() == TypeKind.OID_ALIAS
-                && expr.type().baseType().kind() != TypeKind.OID_ALIAS) {
-            SqlType element = expr.type().baseType().kind().isInteger() ? SqlType.OID : SqlType.TEXT;
-            return Call.of(type.shortName(), coerce(expr, SqlType.array(element)));
+        if (type.baseType().kind() == TypeKind.OID_ALIAS) {
+            TypeKind from = expr.type().baseType().kind();
+            SqlType source = from.isInteger() || from == TypeKind.OID_ALIAS ? SqlType.OID : SqlType.TEXT;
+            return Call.of(
+                    type.shortName(), coerce(expr, type.kind() == TypeKind.ARRAY ? SqlType.array(source) : source));
         }
         if (isUnknown(expr) && expr instanceof ParameterRef parameter) {
             return coerce(parameters.infer(parameter.index(), type), type);
@@ -113,8 +111,19 @@ public final class Coercer {
         return relative != null ? relative : NormalForm.foldCast(new CastExpr(expr, type));
     }
 
-    /** Converts the integers among compared values to OIDs if one value is an OID, so that negative ones wrap around. */
+    /**
+     * Converts compared values of different OID alias types to OIDs. Also converts integers if one value is an OID, so
+     * that negative ones wrap around.
+     */
     List<Expr> matchOids(List<Expr> values) {
+        if (values.stream()
+                        .map(Expr::type)
+                        .filter(type -> type.kind().isNamedOid())
+                        .distinct()
+                        .count()
+                > 1) {
+            return values.stream().map(value -> coerce(value, SqlType.OID)).toList();
+        }
         if (!Exprs.types(values).contains(SqlType.OID)) {
             return values;
         }

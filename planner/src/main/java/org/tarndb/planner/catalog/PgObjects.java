@@ -57,6 +57,10 @@ import org.tarndb.storage.type.TypeOids;
  * hashes of their names, so they change with a rename.
  */
 public final class PgObjects {
+    /** The pseudo-types that only the signatures of input and output functions contain. */
+    public static final long CSTRING_OID = 2275;
+
+    public static final long INTERNAL_OID = 2281;
 
     public static final long PG_CATALOG_OID = 11;
     public static final long PG_CLASS_OID = 1259;
@@ -112,17 +116,21 @@ public final class PgObjects {
             }
             for (PseudoType type : PseudoType.values()) {
                 if (type != PseudoType.RECORD && type != PseudoType.VOID) {
-                    ObjectName name = new ObjectName(Catalog.PG_CATALOG, type.sqlName());
-                    int length = type.isArray() || type.isRange() ? -1 : 4;
-                    types.add(new PgType(type.oid(), name, SqlType.UNKNOWN, length, 0, null, null));
+                    types.add(pseudoType(type.oid(), type.sqlName(), type.isArray() || type.isRange() ? -1 : 4));
                 }
             }
+            types.add(pseudoType(CSTRING_OID, "cstring", -2));
+            types.add(pseudoType(INTERNAL_OID, "internal", 8));
             relationsByKey.putAll(relations.stream().collect(groupingBy(PgRelation::oid)));
             relationsByKey.putAll(
                     relations.stream().collect(groupingBy(view -> view.name().name())));
             typesByKey.putAll(types.stream().collect(groupingBy(PgType::oid)));
             typesByKey.putAll(
                     types.stream().collect(groupingBy(type -> type.name().name())));
+        }
+
+        private static PgType pseudoType(long oid, String name, int length) {
+            return new PgType(oid, new ObjectName(Catalog.PG_CATALOG, name), SqlType.UNKNOWN, length, 0, null, null);
         }
     }
 

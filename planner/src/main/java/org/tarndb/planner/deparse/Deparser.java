@@ -32,15 +32,18 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TextStyle;
 
 /**
  * The printer of stored SQL in PostgreSQL's form. It analyzes the text again to learn the types and the implicit casts.
  *
  * @param names the names under the reader's search path
  * @param zone the time zone in which constants are printed
+ * @param style the style in which constants are printed
  * @param sources supplies the system views that a query may read
  */
-public record Deparser(PgNames names, ZoneId zone, Supplier<PlanContext> sources) implements Definitions {
+public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<PlanContext> sources)
+        implements Definitions {
     private static final Pattern SMALL_NUMBER = Pattern.compile("\\d{1,9}");
 
     @Override

@@ -287,7 +287,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             return SqlPrinter.quoteLiteral(text);
         }
         Object value = type.parse(text, deparser.zone());
-        String printed = value instanceof Boolean ? value.toString() : type.format(value, deparser.zone());
+        String printed =
+                value instanceof Boolean ? value.toString() : type.format(value, deparser.zone(), deparser.style());
         if (RegconfigType.UNACCENT.equals(value)) {
             // PostgreSQL finds this dictionary only in the schema of the extension with the same name.
             ExtensionDef extension = names.objects().catalog().extension(printed);
@@ -835,6 +836,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private Term castArray(ArrayConstructor array, ColumnDef type) {
+        if (array.values().isEmpty() && modifier(type) >= 0) {
+            // An array constructor takes its modifier from its elements.
+            return cast(array(List.of(), of(type.type().unconstrained())), type);
+        }
         DomainDef.Use domain = type.domain();
         ColumnDef element = of(type.type().element())
                 .withDomain(domain == null ? null : new DomainDef.Use(domain.definition(), false));

@@ -156,7 +156,11 @@ public final class Coercions {
     /** Returns the common type, or null if there is none. */
     static @Nullable SqlType findCommonType(List<SqlType> types) {
         SqlType common = commonCandidate(types);
-        return types.stream().allMatch(type -> convertsWithinCategory(type, common)) ? common : null;
+        if (types.stream().allMatch(type -> convertsWithinCategory(type, common))) {
+            return common;
+        }
+        // Different OID alias types compare as OIDs.
+        return types.stream().allMatch(type -> type.kind().isNamedOid()) ? SqlType.OID : null;
     }
 
     private static SqlType commonCandidate(List<SqlType> types) {

@@ -276,7 +276,9 @@ final class OverloadResolver {
         if (common == null || !common.isComparable()) {
             throw undefined();
         }
-        if (count(i -> types.get(i).kind().isNamedOid()) == 1 && count(this::isUnknown) == 0) {
+        if (count(i -> types.get(i).kind().isNamedOid()) > 0
+                && !types.get(0).equals(types.get(1))
+                && count(this::isUnknown) == 0) {
             return List.of(SqlType.BIGINT, SqlType.BIGINT);
         }
         if (count(i -> types.get(i).kind() == TypeKind.EXTENSION) > 0) {

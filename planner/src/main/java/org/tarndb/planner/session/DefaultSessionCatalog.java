@@ -97,7 +97,10 @@ final class DefaultSessionCatalog implements SessionCatalog {
     @Override
     public Definitions definitions(PgNames names) {
         return new Deparser(
-                names, session.zone(), () -> PlanContext.forAnalysis(confirmed(), session.engine()::systemViews));
+                names,
+                session.zone(),
+                session.style(),
+                () -> PlanContext.forAnalysis(confirmed(), session.engine()::systemViews));
     }
 
     @Override

@@ -15,6 +15,7 @@ import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.function.builtin.OperatorClasses;
+import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.PseudoType;
@@ -139,10 +140,10 @@ final class OperatorViews {
                         "oprleft",
                         o -> o.item.parameters().size() == 1
                                 ? 0
-                                : RoutineViews.typeOid(o.item.parameters().get(0)))
+                                : PgFunctions.typeOid(o.item.parameters().get(0)))
                 .column(
                         "oprright",
-                        o -> RoutineViews.typeOid(
+                        o -> PgFunctions.typeOid(
                                 o.item.parameters().get(o.item.parameters().size() - 1)))
                 .column("oprresult", o -> RoutineViews.resultOid(o.item));
     }

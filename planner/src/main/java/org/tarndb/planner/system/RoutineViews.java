@@ -152,7 +152,7 @@ final class RoutineViews {
                         either(
                                 RoutineDef::inputOids,
                                 f -> f.parameters().stream()
-                                        .map(RoutineViews::typeOid)
+                                        .map(PgFunctions::typeOid)
                                         .toList()))
                 .column("proallargtypes", ofParameters(p -> p.mode() != Mode.IN, Parameter::typeOid))
                 .column(
@@ -276,17 +276,9 @@ final class RoutineViews {
     }
 
     static long resultOid(FunctionInfo function) {
-        return function.results().size() == 1 ? typeOid(function.results().get(0)) : PseudoType.RECORD.oid();
-    }
-
-    static long typeOid(FunctionInfo.Value value) {
-        return value.type() == null
-                ? Stream.of(PseudoType.values())
-                        .filter(type -> type.sqlName().equals(value.typeName()))
-                        .findFirst()
-                        .orElse(PseudoType.ANYELEMENT)
-                        .oid()
-                : TypeOids.of(value.type());
+        return function.results().size() == 1
+                ? PgFunctions.typeOid(function.results().get(0))
+                : PseudoType.RECORD.oid();
     }
 
     static ObjectName specificName(RoutineDef routine) {

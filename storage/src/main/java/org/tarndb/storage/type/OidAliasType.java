@@ -25,7 +25,11 @@ final class OidAliasType extends SqlType {
 
     @Override
     boolean canConvert(SqlType from) {
-        return equals(from) || from.kind().isInteger();
+        return equals(from) || from.kind().isInteger() || (namesRoutine(this) && namesRoutine(from));
+    }
+
+    private static boolean namesRoutine(SqlType type) {
+        return type.equals(OidAlias.REGPROC.type()) || type.equals(OidAlias.REGPROCEDURE.type());
     }
 
     @Override

@@ -17,7 +17,6 @@ import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -31,7 +30,7 @@ record OidCasts(OidAlias alias, PgNames names) {
 
     private static final Pattern SIGNATURE = Pattern.compile("(?s)((?:[^(\"]++|\"[^\"]*+\")++)\\((.*)\\)");
 
-    /** A stored routine, a function of an extension, or a built-in function that has the name of one. */
+    /** A stored routine, or a function of an extension or of the engine. */
     private record Candidate(long oid, ObjectName name, List<Long> inputs) {}
 
     /** Converts a name or an OID, and fails for an unknown name. */
@@ -73,7 +72,7 @@ record OidCasts(OidAlias alias, PgNames names) {
                 List<Candidate> found = candidates(text);
                 yield found.size() == 1
                         ? Optional.of(found.get(0).oid)
-                        : found.isEmpty() ? builtIn(text) : Optional.empty();
+                        : found.isEmpty() ? builtIn(text).map(Candidate::oid).findFirst() : Optional.empty();
             }
             case REGPROCEDURE -> routineOf(text);
         };
@@ -97,11 +96,7 @@ record OidCasts(OidAlias alias, PgNames names) {
         }
         // The built-in functions of that name are further overloads, and hide those with the same parameters.
         Map<List<Long>, Candidate> visible = new LinkedHashMap<>();
-        Stream.concat(
-                        PgFunctions.byOid().entrySet().stream()
-                                .filter(entry -> entry.getValue().name().equals(name))
-                                .map(OidCasts::candidate),
-                        found.stream())
+        Stream.concat(builtIn(text), found.stream())
                 .forEach(function -> visible.putIfAbsent(function.inputs, function));
         return List.copyOf(visible.values());
     }
@@ -122,8 +117,7 @@ record OidCasts(OidAlias alias, PgNames names) {
                 new ObjectName(entry.getValue().schema(), entry.getValue().name()),
                 entry.getValue().parameters().stream()
                         .filter(FunctionInfo.Value::input)
-                        .map(value ->
-                                (long) (value.type() == null ? PseudoType.ANYELEMENT.oid() : TypeOids.of(value.type())))
+                        .map(PgFunctions::typeOid)
                         .toList());
     }
 
@@ -133,19 +127,20 @@ record OidCasts(OidAlias alias, PgNames names) {
         if (alias == OidAlias.REGPROC) {
             return visible.equals(List.of(function)) ? name : PgNames.qualified(function.name);
         }
-        return (visible.contains(function) ? name : PgNames.qualified(function.name))
-                + function.inputs.stream()
-                        .map(oid -> new OidCasts(OidAlias.REGTYPE, names)
-                                .require(oid)
-                                .name())
-                        .collect(Collectors.joining(",", "(", ")"));
+        return (visible.contains(function) ? name : PgNames.qualified(function.name)) + printTypes(function.inputs);
     }
 
-    private static Optional<Long> builtIn(String name) {
+    private String printTypes(List<Long> types) {
+        return types.stream()
+                .map(oid -> new OidCasts(OidAlias.REGTYPE, names).require(oid).name())
+                .collect(Collectors.joining(",", "(", ")"));
+    }
+
+    private static Stream<Candidate> builtIn(String name) {
         List<String> parts = PgNames.split(name, 3);
         return parts.size() == 1 || parts.get(parts.size() - 2).equals(Catalog.PG_CATALOG)
-                ? PgFunctions.find(parts.get(parts.size() - 1))
-                : Optional.empty();
+                ? PgFunctions.overloads(parts.get(parts.size() - 1)).map(OidCasts::candidate)
+                : Stream.empty();
     }
 
     static boolean isBuiltInSignature(String text, PgNames names) {
@@ -154,7 +149,7 @@ record OidCasts(OidAlias alias, PgNames names) {
                 && new OidCasts(OidAlias.REGPROCEDURE, names)
                         .candidates(signature.group(1))
                         .isEmpty()
-                && builtIn(signature.group(1)).isPresent();
+                && builtIn(signature.group(1)).findAny().isPresent();
     }
 
     private Optional<Long> routineOf(String text) {
@@ -170,13 +165,16 @@ record OidCasts(OidAlias alias, PgNames names) {
             types.add(
                     new OidCasts(OidAlias.REGTYPE, names).require(type.strip()).oid());
         }
-        if (isBuiltInSignature(text, names)) {
-            throw unsupportedSignature();
-        }
-        return candidates(signature.group(1)).stream()
+        Optional<Long> found = Stream.concat(builtIn(signature.group(1)), candidates(signature.group(1)).stream())
                 .filter(function -> function.inputs.equals(types))
                 .map(Candidate::oid)
                 .findFirst();
+        if (found.isEmpty() && isBuiltInSignature(text, names)) {
+            // One polymorphic overload can stand for several of PostgreSQL's, so the function may well be callable.
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "built-in function signature \"" + text + "\" is not in pg_proc");
+        }
+        return found;
     }
 
     private static String simpleName(String text) {
@@ -204,14 +202,11 @@ record OidCasts(OidAlias alias, PgNames names) {
                 Optional.ofNullable(objects.user(oid)).map(UserDef::name).map(Identifiers::quote);
             case REGPROC -> PgFunctions.nameOf(oid);
             case REGPROCEDURE ->
-                PgFunctions.nameOf(oid).map(name -> {
-                    throw unsupportedSignature();
-                });
+                PgFunctions.nameOf(oid)
+                        .map(name -> Identifiers.quote(name)
+                                + printTypes(PgFunctions.find(oid)
+                                        .map(function -> candidate(Map.entry(oid, function)).inputs)
+                                        .orElse(List.of())));
         };
-    }
-
-    private static TarnException unsupportedSignature() {
-        return new TarnException(
-                ErrorCode.FEATURE_NOT_SUPPORTED, "the signatures of built-in functions are not supported");
     }
 }

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,7 +15,9 @@ import org.tarndb.planner.catalog.PgTrigger;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ExtensionDef;
+import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
 /** The OIDs of the functions, which are the positions of their overloads in the registry. Thread-safe. */
@@ -29,26 +32,69 @@ public final class PgFunctions {
     /** The functions that {@code pg_type} names for input and output. They cannot be called. */
     private static final Map<String, Long> SUPPORT = new LinkedHashMap<>();
 
+    private static final Map<Long, FunctionInfo> SUPPORT_BY_OID = new LinkedHashMap<>();
+    /** The types whose input functions also take the OID and the modifier of the type. */
+    private static final Pattern MODIFIED = Pattern.compile(
+            "array|domain|(multi)?range|record|(var)?bit|(bp|var)char|interval|numeric|time(stamp)?(tz)?");
+
     static {
-        SUPPORT.put("array_in", ARRAY_IN_OID);
-        Stream.concat(
-                        Stream.of("array", "enum", "domain", "range", "multirange"),
-                        TypeOids.entries().stream().map(TypeOids.Entry::name))
-                .flatMap(type -> Stream.of("in", "out", "recv", "send").map(action -> supportName(type, action)))
-                .forEach(name -> SUPPORT.putIfAbsent(name, FIRST_SUPPORT_OID + SUPPORT.size()));
+        for (String kind : List.of("array", "enum", "domain", "range", "multirange")) {
+            addSupport(kind, pseudoValue("any" + kind.replace("domain", "")));
+        }
+        TypeOids.entries().forEach(type -> addSupport(type.name(), value(type.type())));
     }
 
     private static final long FIRST_OID = 6000;
 
     private PgFunctions() {}
 
+    private static void addSupport(String type, FunctionInfo.Value value) {
+        List<FunctionInfo.Value> details = MODIFIED.matcher(type).matches()
+                ? List.of(value(SqlType.OID), value(SqlType.INTEGER))
+                : type.equals("enum") ? List.of(value(SqlType.OID)) : List.of();
+        addSupport(supportName(type, "in"), pseudoValue("cstring"), details, value);
+        addSupport(supportName(type, "out"), value, List.of(), pseudoValue("cstring"));
+        addSupport(supportName(type, "recv"), pseudoValue("internal"), details, value);
+        addSupport(supportName(type, "send"), value, List.of(), value(SqlType.BYTEA));
+    }
+
+    private static void addSupport(
+            String name, FunctionInfo.Value first, List<FunctionInfo.Value> rest, FunctionInfo.Value result) {
+        long oid = name.equals("array_in") ? ARRAY_IN_OID : FIRST_SUPPORT_OID + SUPPORT.size();
+        if (SUPPORT.putIfAbsent(name, oid) == null) {
+            List<FunctionInfo.Value> parameters =
+                    Stream.concat(Stream.of(first), rest.stream()).toList();
+            SUPPORT_BY_OID.put(
+                    oid, new FunctionInfo(Catalog.PG_CATALOG, name, "I/O", false, parameters, List.of(result), false));
+        }
+    }
+
+    private static FunctionInfo.Value value(SqlType type) {
+        return new FunctionInfo.Value(null, type, type.shortName(), true, false);
+    }
+
+    private static FunctionInfo.Value pseudoValue(String typeName) {
+        return new FunctionInfo.Value(null, null, typeName, true, false);
+    }
+
+    public static long typeOid(FunctionInfo.Value value) {
+        if (value.type() != null) {
+            return TypeOids.of(value.type());
+        }
+        return switch (value.typeName()) {
+            case "cstring" -> PgObjects.CSTRING_OID;
+            case "internal" -> PgObjects.INTERNAL_OID;
+            default ->
+                Objects.requireNonNullElse(PseudoType.find(value.typeName()), PseudoType.ANYELEMENT)
+                        .oid();
+        };
+    }
+
     /** Holds the overloads, so that all libraries are loaded only when a query lists functions. */
     private static final class Overloads {
-        static final Map<Long, FunctionInfo> BY_OID = new LinkedHashMap<>();
+        static final Map<Long, FunctionInfo> BY_OID = new LinkedHashMap<>(SUPPORT_BY_OID);
 
         static {
-            SUPPORT.forEach((name, oid) -> BY_OID.put(
-                    oid, new FunctionInfo(Catalog.PG_CATALOG, name, "I/O", false, List.of(), List.of(), false)));
             BuiltinFunctions.REGISTRY.describe().forEach(function -> BY_OID.put(FIRST_OID + BY_OID.size(), function));
         }
     }
@@ -77,16 +123,20 @@ public final class PgFunctions {
     }
 
     public static Optional<Long> find(String name) {
-        return SUPPORT.containsKey(name)
-                ? Optional.of(SUPPORT.get(name))
-                : byOid().entrySet().stream()
-                        .filter(entry -> entry.getValue().name().equals(name))
-                        .map(Map.Entry::getKey)
-                        .findFirst();
+        return overloads(name).map(Map.Entry::getKey).findFirst();
+    }
+
+    static Stream<Map.Entry<Long, FunctionInfo>> overloads(String name) {
+        return (SUPPORT.containsKey(name) ? SUPPORT_BY_OID : byOid())
+                .entrySet().stream().filter(entry -> entry.getValue().name().equals(name));
+    }
+
+    static Optional<FunctionInfo> find(long oid) {
+        return Optional.ofNullable(SUPPORT_BY_OID.get(oid)).or(() -> Optional.ofNullable(byOid().get(oid)));
     }
 
     static Optional<String> nameOf(long oid) {
-        return Optional.ofNullable(byOid().get(oid)).map(FunctionInfo::name).or(() -> PgTrigger.functionName(oid));
+        return find(oid).map(FunctionInfo::name).or(() -> PgTrigger.functionName(oid));
     }
 
     static String printResult(FunctionInfo function) {
