@@ -42,9 +42,11 @@ WITH RECURSIVE r (x) AS (SELECT c FROM t UNION ALL SELECT x || 'É' FROM r WHERE
 --> Éa ébc
 --> Éa ébcÉ
 SELECT attname, collname FROM pg_attribute JOIN pg_collation o ON o.oid = attcollation
-WHERE attrelid = 't'::regclass AND attname IN ('c', 'd');
+WHERE attrelid = 't'::regclass AND attname IN ('c', 'd', 'v', 'p');
 --> c|C
 --> d|default
+--> p|ucs_basic
+--> v|POSIX
 SELECT 1 COLLATE "C";
 --> ERROR 42804
 CREATE TABLE bad (i int COLLATE "C");

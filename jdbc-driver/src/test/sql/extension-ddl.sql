@@ -209,3 +209,28 @@ SELECT unaccent('ß');
 --> ss
 RESET ROLE;
 DROP USER extension_user;
+
+-- Visibility of the objects that users cannot create
+CREATE SCHEMA unsearched;
+DROP EXTENSION IF EXISTS pg_trgm CASCADE;
+CREATE EXTENSION pg_trgm SCHEMA unsearched;
+SELECT collname, pg_collation_is_visible(oid) FROM pg_collation WHERE collname IN ('C', 'default') ORDER BY 1;
+--> C|true
+--> default|true
+SELECT DISTINCT opcname, pg_opclass_is_visible(oid), pg_opfamily_is_visible(opcfamily) FROM pg_opclass
+    WHERE opcname IN ('gin_trgm_ops', 'text_ops') ORDER BY 1;
+--> gin_trgm_ops|false|false
+--> text_ops|true|true
+SET search_path = unsearched;
+SELECT pg_opclass_is_visible(oid) FROM pg_opclass WHERE opcname = 'gin_trgm_ops';
+--> true
+RESET search_path;
+SELECT pg_ts_config_is_visible('english'::regconfig::oid), pg_ts_parser_is_visible(min(oid)) FROM pg_ts_parser;
+--> true|true
+SELECT pg_ts_dict_is_visible(oid) FROM pg_ts_dict WHERE dictname = 'simple';
+--> true
+SELECT pg_operator_is_visible(min(oid)) FROM pg_operator;
+--> true
+SELECT pg_collation_is_visible(0), pg_conversion_is_visible(0), pg_ts_template_is_visible(0),
+    pg_statistics_obj_is_visible(0);
+--> NULL|NULL|NULL|NULL

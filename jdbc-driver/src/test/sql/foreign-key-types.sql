@@ -110,3 +110,34 @@ SELECT conname, conindid::regclass::text FROM pg_constraint WHERE conrelid = 'bo
 --> bound_x_fkey|late_key_a_key
 --> bound_y_fkey|late_key_pkey
 --> bound_z_fkey|early_key_pkey
+
+-- A foreign key that repeats a column
+CREATE TABLE pairs (a int, b int, PRIMARY KEY (a, b));
+CREATE TABLE diagonal (id int PRIMARY KEY, x int, FOREIGN KEY (x, x) REFERENCES pairs ON DELETE CASCADE);
+INSERT INTO pairs VALUES (1, 1), (1, 2), (2, 1), (3, 3);
+--> COUNT 4
+INSERT INTO diagonal VALUES (1, 1), (2, NULL), (3, 3);
+--> COUNT 3
+INSERT INTO diagonal VALUES (4, 2);
+--> ERROR 23503
+UPDATE pairs SET b = 4 WHERE a = 3;
+--> ERROR 23503
+SELECT x FROM diagonal WHERE x = 1;
+--> 1
+SELECT x, id FROM diagonal WHERE x IN (1, 3) AND x > 1 ORDER BY x DESC, id;
+--> 3|3
+SELECT x, count(*) FROM diagonal GROUP BY x ORDER BY x;
+--> 1|1
+--> 3|1
+--> NULL|1
+DELETE FROM pairs WHERE b = 2;
+--> COUNT 1
+DELETE FROM pairs WHERE a = 3;
+--> COUNT 1
+ALTER TABLE diagonal ALTER x TYPE bigint;
+SELECT * FROM diagonal ORDER BY id;
+--> 1|1
+--> 2|NULL
+SELECT conname, conkey, pg_get_constraintdef(oid) FROM pg_constraint WHERE contype = 'f' AND conrelid = 'diagonal'::regclass;
+--> diagonal_x_x_fkey|{2,2}|FOREIGN KEY (x, x) REFERENCES pairs(a, b) ON DELETE CASCADE
+ALTER TABLE diagonal DROP x;

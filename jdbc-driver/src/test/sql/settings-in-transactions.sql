@@ -113,3 +113,23 @@ BEGIN ISOLATION LEVEL READ UNCOMMITTED;
 SELECT current_setting('transaction_isolation');
 --> read uncommitted
 COMMIT;
+
+-- The transaction mode DEFERRABLE
+BEGIN ISOLATION LEVEL SERIALIZABLE, READ ONLY, DEFERRABLE;
+SHOW transaction_deferrable;
+--> on
+COMMIT;
+SHOW transaction_deferrable;
+--> off
+SET SESSION CHARACTERISTICS AS TRANSACTION DEFERRABLE;
+BEGIN;
+SHOW transaction_deferrable;
+--> on
+SET TRANSACTION NOT DEFERRABLE;
+SHOW transaction_deferrable;
+--> off
+COMMIT;
+SET transaction_deferrable = off;
+SHOW transaction_deferrable;
+--> on
+RESET default_transaction_deferrable;

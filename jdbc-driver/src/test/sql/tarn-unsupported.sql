@@ -46,8 +46,6 @@ SELECT pg_current_wal_lsn();
 --> ERROR 0A000
 COMMIT AND CHAIN;
 --> ERROR 0A000
-BEGIN READ ONLY DEFERRABLE;
---> ERROR 0A000
 
 -- These would otherwise differ silently from PostgreSQL.
 SET TIME ZONE 'Asia/Seoul';

@@ -2,7 +2,7 @@
 parser grammar Ddl;
 
 createTable
-    : CREATE (temporary | UNLOGGED)? TABLE ifNotExists? qualifiedName LPAREN tableElement (COMMA tableElement)* RPAREN
+    : CREATE (temporary | UNLOGGED)? TABLE ifNotExists? qualifiedName LPAREN (tableElement (COMMA tableElement)*)? RPAREN
         (WITH optionList | WITHOUT OIDS)? onCommit? tablespace?
     ;
 

@@ -12,6 +12,7 @@ transactionModes
 transactionMode
     : ISOLATION LEVEL isolationLevel
     | READ (ONLY | WRITE)
+    | NOT? DEFERRABLE
     | DURABILITY (SYNC | INTERVAL | OFF)
     ;
 

@@ -43,7 +43,6 @@ final class UnsupportedFeatures {
     private static final List<Feature> CLAUSES = List.of(
             new Feature("(\\) )?INHERITS \\(|NO INHERIT|INHERIT \\w+", "table inheritance"),
             new Feature("PARTITION (BY (RANGE|LIST|HASH)|OF)|(ATTACH|DETACH) PARTITION", "table partitioning"),
-            new Feature("TABLE \\S+ (\\. \\S+ )?\\( \\)", "a table without columns"),
             new Feature("WITH \\( (FILLFACTOR|AUTOVACUUM_\\w+)", "storage parameter $1 in this clause"),
             new Feature("STORAGE (PLAIN|EXTERNAL|EXTENDED|MAIN)|COMPRESSION (PGLZ|LZ4)", "a column storage option"),
             new Feature("(NOT ENFORCED|USING HEAP|USING INDEX|AUTHORIZATION)", "$1"),
@@ -70,8 +69,6 @@ final class UnsupportedFeatures {
             new Feature("IS (?:NOT )?DOCUMENT( \\S+)?", "IS DOCUMENT"),
             new Feature("(XML[A-Z]+) \\( .*", "$1"),
             new Feature("(FOR READ ONLY|AND (?:NO )?CHAIN)", "$1"),
-            new Feature(
-                    "(ONLY|WRITE|SERIALIZABLE|TRANSACTION) (, )?(NOT )?DEFERRABLE", "DEFERRABLE as a transaction mode"),
             new Feature("USING \\( [^)]*\\) AS", "an alias for JOIN USING"));
 
     /** A pattern over upper-case tokens that are each enclosed in spaces, and a name that can refer to its groups. */

@@ -192,7 +192,7 @@ final class OperatorChain {
                     .withSyntax(zone.LOCAL() == null ? "(1 AT TIME ZONE 0)" : "(0 AT LOCAL)");
         }
         if (operation instanceof CollateClauseContext collate) {
-            return new Collate(left, builders.types.isAscii(collate.collation()), left.position());
+            return new Collate(left, builders.types.collation(collate.collation()), left.position());
         }
         if (operation instanceof OverlapsTestContext overlaps) {
             return overlaps(left, overlaps);

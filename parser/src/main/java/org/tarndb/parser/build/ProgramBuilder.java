@@ -157,7 +157,7 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
                 type.modifiers(),
                 type.interval(),
                 copied ? context.ARRAY() != null || !context.group().isEmpty() : type.array(),
-                cast instanceof Collate collate && collate.ascii(),
+                cast instanceof Collate collate ? collate.collation() : null,
                 source.position(context));
     }
 

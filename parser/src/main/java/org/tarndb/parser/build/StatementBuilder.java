@@ -440,11 +440,11 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     private TransactionModes modes(@Nullable TransactionModesContext context, Position statementPosition) {
         if (context == null) {
-            return new TransactionModes(null, null, null, statementPosition);
+            return new TransactionModes(null, null, null, null, statementPosition);
         }
         IsolationLevel isolation = null;
         Boolean readOnly = null;
-
+        Boolean deferrable = null;
         TransactionDurability durability = null;
         for (TransactionModeContext mode : context.transactionMode()) {
             if (mode.isolationLevel() != null) {
@@ -453,12 +453,15 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
             } else if (mode.READ() != null) {
                 rejectDuplicate(mode, readOnly);
                 readOnly = mode.ONLY() != null;
+            } else if (mode.DEFERRABLE() != null) {
+                rejectDuplicate(mode, deferrable);
+                deferrable = mode.NOT() == null;
             } else {
                 rejectDuplicate(mode, durability);
                 durability = durability(mode);
             }
         }
-        return new TransactionModes(isolation, readOnly, durability, source.position(context));
+        return new TransactionModes(isolation, readOnly, deferrable, durability, source.position(context));
     }
 
     private static TransactionDurability durability(TransactionModeContext mode) {

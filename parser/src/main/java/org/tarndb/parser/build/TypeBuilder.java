@@ -173,17 +173,17 @@ final class TypeBuilder {
     /** Builds the type of a column. */
     TypeName type(TypeNameContext context, @Nullable CollationContext collation) {
         TypeName type = type(context);
-        boolean ascii = collation != null && isAscii(collation);
-        return new TypeName(type.name(), type.modifiers(), type.interval(), type.array(), ascii, type.position());
+        String name = collation == null ? null : collation(collation);
+        return new TypeName(type.name(), type.modifiers(), type.interval(), type.array(), name, type.position());
     }
 
     /** Returns whether a collation has ASCII rules for case. Rejects a collation that would change the sort order. */
-    boolean isAscii(CollationContext context) {
+    String collation(CollationContext context) {
         String name = NameBuilder.withoutCatalogSchema(names.qualified(context.qualifiedName()))
                 .toString();
         if (!COLLATIONS.contains(name)) {
             throw source.unsupported(context, "collation \"" + name + "\"");
         }
-        return !name.equals("default") && !name.equals("pg_c_utf8");
+        return name;
     }
 }

@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
 import org.tarndb.parser.ast.expression.ArraySubquery;
@@ -222,7 +223,7 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
     @Override
     public SqlBuffer visitCollate(Collate node) {
         return out.expression(node.operand(), Precedence.COLLATE)
-                .add(node.ascii() ? " COLLATE \"C\"" : " COLLATE \"default\"");
+                .add(" COLLATE " + Identifiers.quote(node.collation()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.tarndb.parser.print;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
@@ -107,7 +108,8 @@ final class SqlBuffer {
     }
 
     SqlBuffer type(TypeName type) {
-        return TypePrinter.print(this, rewriter.type(type)).addIf(type.ascii(), " COLLATE \"C\"");
+        TypePrinter.print(this, rewriter.type(type));
+        return type.collation() == null ? this : add(" COLLATE " + Identifiers.quote(type.collation()));
     }
 
     SqlBuffer expression(Expression expression) {

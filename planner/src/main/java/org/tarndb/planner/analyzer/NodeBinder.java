@@ -248,7 +248,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     @Override
     public Expr visitCollate(Collate node) {
         Expr operand = binder.bind(node.operand());
-        SqlType type = TypeNames.collate(operand.type(), node.ascii() ? Collation.C : Collation.EXPLICIT_DEFAULT);
+        SqlType type = TypeNames.collate(operand.type(), Collation.named(node.collation(), Collation.EXPLICIT_DEFAULT));
         return domains.set(node, domains.of(node.operand()), coercer.coerce(operand, type));
     }
 

@@ -186,8 +186,11 @@ public final class References {
                     .toList();
         }
         Star star = stars.get(item);
-        if (star == null || star.columns.isEmpty()) {
+        if (star == null) {
             return List.of(item);
+        }
+        if (star.columns.isEmpty()) {
+            throw StatementErrors.unsupported("a stored query in which * stands for no columns", item);
         }
         QualifiedName qualifier = ((SelectItem.AllColumns) item).qualifier();
         List<SelectItem> items = new ArrayList<>();

@@ -67,7 +67,8 @@ public final class TypeNames {
         } else {
             type = builtin(name);
         }
-        type = name.ascii() ? collate(type, Collation.C) : type;
+        Collation collation = Collation.named(String.valueOf(name.collation()), Collation.DEFAULT);
+        type = collation.isAscii() ? collate(type, collation) : type;
         return new ColumnDef("value", name.array() ? SqlType.array(type) : type, true, null)
                 .withDomain(found instanceof DomainDef domain ? new DomainDef.Use(domain, name.array()) : null);
     }

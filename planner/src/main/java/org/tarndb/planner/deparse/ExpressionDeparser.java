@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ArrayComparison;
@@ -863,12 +864,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     public Term visitCollate(Collate node) {
         Term operand = resolve(term(node.operand()));
         return operation(
-                Form.OTHER,
-                operand.type,
-                "",
-                List.of(operand),
-                "",
-                node.ascii() ? " COLLATE \"C\"" : " COLLATE \"default\"");
+                Form.OTHER, operand.type, "", List.of(operand), "", " COLLATE " + Identifiers.quote(node.collation()));
     }
 
     @Override

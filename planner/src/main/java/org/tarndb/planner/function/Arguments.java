@@ -169,7 +169,7 @@ public final class Arguments {
         if (collation == null) {
             collation = Collation.of(types);
         }
-        return collation == Collation.C;
+        return collation.isAscii();
     }
 
     public SqlType resultType() {

@@ -89,6 +89,7 @@ final class SessionCommands {
         session.executor().requireNotNested();
         session.requireAccessMode(node.modes().readOnly());
         session.transaction().begin(node.modes().isolation(), node.modes().readOnly());
+        setDeferrable(node.modes(), "");
         setDurability(node.modes(), session.transaction()::setNextDurability);
     }
 
@@ -97,6 +98,7 @@ final class SessionCommands {
         Boolean readOnly = node.modes().readOnly();
         if (!node.session()) {
             session.setTransactionModes(isolation, readOnly);
+            setDeferrable(node.modes(), "");
             setDurability(node.modes(), session.transaction()::setNextDurability);
             return;
         }
@@ -106,7 +108,18 @@ final class SessionCommands {
         if (readOnly != null) {
             session.settings().setInTransaction("default_transaction_read_only", readOnly.toString(), false);
         }
+        setDeferrable(node.modes(), "default_");
         setDurability(node.modes(), session.transaction()::setSessionDurability);
+    }
+
+    private void setDeferrable(TransactionModes modes, String prefix) {
+        if (modes.deferrable() != null) {
+            session.settings()
+                    .setInTransaction(
+                            prefix + SessionSettings.DEFERRABLE,
+                            modes.deferrable().toString(),
+                            false);
+        }
     }
 
     private static void setDurability(TransactionModes modes, Consumer<Durability> setter) {

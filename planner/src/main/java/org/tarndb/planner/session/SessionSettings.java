@@ -65,6 +65,8 @@ final class SessionSettings {
 
     private static final int BYTES_PER_VALUE = 64;
 
+    static final String DEFERRABLE = "transaction_deferrable";
+
     private enum ReplicationRole {
         ORIGIN,
         REPLICA,
@@ -179,6 +181,18 @@ final class SessionSettings {
                 "default",
                 () -> print(transaction.durability()),
                 text -> transaction.setSessionDurability(parse("transaction_durability", text, Durability.values())));
+        // This mode is only recorded: no read-only transaction can have a serialization failure.
+        Supplier<String> deferrable = () -> storedValues.getOrDefault(DEFERRABLE, "default");
+        parameters.put(
+                DEFERRABLE,
+                new Parameter(
+                        "default",
+                        () -> deferrable.get().equals("default")
+                                ? Objects.requireNonNull(get("default_" + DEFERRABLE))
+                                : deferrable.get(),
+                        deferrable,
+                        text -> storedValues.put(
+                                DEFERRABLE, text.equals("default") ? text : onOff(parseBoolean(DEFERRABLE, text)))));
         for (String prefix : List.of("", "default_")) {
             define(
                     prefix + "transaction_isolation",
@@ -444,7 +458,7 @@ final class SessionSettings {
         String before = parameter.saver.get();
         String role = session.identity().role();
         parameter.setter.accept(value == null ? parameter.defaultValue : value);
-        remember(name, before, local);
+        remember(name, before, local || name.equals(DEFERRABLE));
         if (name.equals("session_authorization")) {
             remember("role", role, local);
         }

@@ -41,6 +41,7 @@ final class StoredSettings {
             jit_expressions=on jit_tuple_deforming=on md5_password_warnings=on parallel_leader_participation=on \
             plpgsql.check_asserts=on plpgsql.print_strict_params=off row_security=on synchronize_seqscans=on \
             trace_notify=off trace_sort=off vacuum_truncate=on
+            bool default_transaction_deferrable=off
             enum:debug[1-5]?|log|info|notice|warning|error client_min_messages=notice
             enum:disabled|debug[1-5]?|log|notice|warning|error icu_validation_level=warning
             enum:partition|on|off constraint_exclusion=partition
@@ -81,8 +82,7 @@ final class StoredSettings {
             int:0::ms client_connection_check_interval=0 tcp_user_timeout=0 wal_sender_timeout=1min
             int:0::s tcp_keepalives_idle=0 tcp_keepalives_interval=0
             only:on array_nulls=on standard_conforming_strings=on
-            only:off default_transaction_deferrable=off default_with_oids=off exit_on_error=off \
-            quote_all_identifiers=off transaction_deferrable=off transform_null_equals=off
+            only:off default_with_oids=off exit_on_error=off quote_all_identifiers=off transform_null_equals=off
             only:0 gin_fuzzy_search_limit=0 idle_in_transaction_session_timeout=0 idle_session_timeout=0 \
             transaction_timeout=0
             only: createrole_self_grant= local_preload_libraries=

@@ -383,8 +383,10 @@ public final class InformationSchema {
                                         : precision(t) == null ? 1L << 30 : 4L * t.precision()))
                 .name(
                         "collation",
-                        item -> Collation.of(type.apply(item)) == Collation.C
-                                ? new ObjectName(Catalog.PG_CATALOG, "C")
+                        item -> Collation.of(type.apply(item)).isAscii()
+                                ? new ObjectName(
+                                        Catalog.PG_CATALOG,
+                                        Collation.of(type.apply(item)).sqlName())
                                 : null)
                 .column(
                         "interval_type",

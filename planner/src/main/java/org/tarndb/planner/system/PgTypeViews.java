@@ -26,8 +26,6 @@ import org.tarndb.storage.type.TypeOids;
 
 /** The views of {@code pg_catalog} that describe types. */
 final class PgTypeViews {
-    static final NamedOid DEFAULT_COLLATION = new NamedOid(100, "default");
-    static final NamedOid C_COLLATION = new NamedOid(950, "C");
 
     private static final Set<String> PREFERRED =
             Set.of("bool", "text", "oid", "float8", "inet", "timestamptz", "interval", "varbit");
@@ -171,13 +169,10 @@ final class PgTypeViews {
     }
 
     static long collation(SqlType type) {
-        if (Collation.of(type) == Collation.C) {
-            return C_COLLATION.oid();
-        }
         return (type.baseType().kind().isCharacter() && !type.baseType().equals(SqlType.BYTE_CHAR))
                         || type.equals(SystemType.NODE_TREE)
                         || ExtensionType.isString(type.baseType())
-                ? DEFAULT_COLLATION.oid()
+                ? Collation.of(type).oid()
                 : 0;
     }
 

@@ -2,19 +2,55 @@ package org.tarndb.storage.type;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The rules for case conversion and character classes of a string type. They do not affect comparisons. Later constants
- * take precedence. The type's scale holds the ordinal.
+ * The rules for case conversion and character classes of a string type. They do not affect comparisons. The
+ * type's scale holds the ordinal.
  */
 @SuppressWarnings("EnumOrdinal")
 public enum Collation {
     /** Unicode rules. */
-    DEFAULT,
+    DEFAULT("default", 100),
     /** ASCII rules. */
-    C,
+    C("C", 950),
     /** Unicode rules that a COLLATE clause in an expression requests. */
-    EXPLICIT_DEFAULT;
+    EXPLICIT_DEFAULT("default", 100),
+    /** The same rules as {@link #C}. */
+    POSIX("POSIX", 951),
+    /** The same rules as {@link #C}. */
+    UCS_BASIC("ucs_basic", 962);
+
+    private static final Comparator<Collation> PRECEDENCE = Comparator.comparingInt(
+            collation -> collation == EXPLICIT_DEFAULT ? Integer.MAX_VALUE : collation.ordinal());
+
+    private final String sqlName;
+    private final long oid;
+
+    Collation(String sqlName, long oid) {
+        this.sqlName = sqlName;
+        this.oid = oid;
+    }
+
+    /** Returns the collation with an SQL name, or {@code otherwise} if the name stands for Unicode rules. */
+    public static Collation named(String name, Collation otherwise) {
+        return Stream.of(values())
+                .filter(collation -> collation.isAscii() && collation.sqlName.equals(name))
+                .findFirst()
+                .orElse(otherwise);
+    }
+
+    public String sqlName() {
+        return sqlName;
+    }
+
+    public long oid() {
+        return oid;
+    }
+
+    public boolean isAscii() {
+        return this != DEFAULT && this != EXPLICIT_DEFAULT;
+    }
 
     /** Returns the collation of a string or string array type, or DEFAULT for any other type. */
     public static Collation of(SqlType type) {
@@ -24,7 +60,7 @@ public enum Collation {
 
     /** Returns the collation of an operation on values of the given types. */
     public static Collation of(List<SqlType> types) {
-        return types.stream().map(Collation::of).max(Comparator.naturalOrder()).orElse(DEFAULT);
+        return types.stream().map(Collation::of).max(PRECEDENCE).orElse(DEFAULT);
     }
 
     /** Converts to lower case one code point at a time. {@link String#toLowerCase} also considers the context. */
@@ -50,7 +86,7 @@ public enum Collation {
 
     /** Like {@link #applyTo}, but keeps the type's own collation if that takes precedence. */
     public SqlType passTo(SqlType type) {
-        return compareTo(of(type)) > 0
+        return PRECEDENCE.compare(this, of(type)) > 0
                         && !type.baseType().equals(SqlType.NAME)
                         && !type.baseType().equals(SqlType.BYTE_CHAR)
                 ? applyTo(type)

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -58,13 +59,18 @@ public final class ExternalPrograms {
     }
 
     static List<String> run(List<String> command) throws IOException {
+        return run(command, Duration.ofSeconds(TIMEOUT_SECONDS));
+    }
+
+    /** Runs a command that may take longer than most. */
+    public static List<String> run(List<String> command, Duration timeout) throws IOException {
         Path directory = Files.createTempDirectory("tarn-program");
         Process process = new ProcessBuilder(command)
                 .redirectOutput(directory.resolve("out").toFile())
                 .redirectError(directory.resolve("err").toFile())
                 .start();
         try {
-            if (!awaitExit(process, TIMEOUT_SECONDS * 1000) || process.exitValue() != 0) {
+            if (!awaitExit(process, timeout.toMillis()) || process.exitValue() != 0) {
                 throw new IOException(command + " failed: " + Files.readString(directory.resolve("err")));
             }
             return Files.readAllLines(directory.resolve("out"));

@@ -92,13 +92,6 @@ final class TableEditor {
     /** Removes a column whose dependents have been dropped. */
     void removeColumn(TableDef table, long number) {
         schema.lock(table);
-        if (table.columns().size() == 1) {
-            throw new TarnException(
-                            ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "cannot drop column \"" + table.columns().get(0).name()
-                                    + "\" because it is the only column of table \"" + table.name() + "\"")
-                    .withHint("Drop the table instead.");
-        }
         schema.changeTable(
                 table.id(), new TableChange.DropColumn(table.layout().schemaId(), table.ordinalOfNumber(number)));
     }

@@ -7,6 +7,8 @@ import java.util.Set;
 import org.tarndb.snapshots.schema.FileColumn.Role;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -30,6 +32,9 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
 
     /** Derives the file schema of a table at a location that may have been taken over. */
     public static FileSchema of(TableDef table, FieldIds fieldIds) {
+        if (table.columns().isEmpty()) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot publish a table without columns");
+        }
         return new Builder(table, fieldIds).build();
     }
 

@@ -6,9 +6,9 @@ import org.tarndb.parser.ast.Position;
 /**
  * {@code operand COLLATE collation}. All supported collations sort by code point.
  *
- * @param ascii whether case conversion and character classes cover only ASCII, as in the collation "C"
+ * @param collation the name of the collation, without a schema
  */
-public record Collate(Expression operand, boolean ascii, Position position) implements Expression {
+public record Collate(Expression operand, String collation, Position position) implements Expression {
     /** Removes the COLLATE clauses from an expression that is only compared or sorted. */
     public static Expression strip(Expression node) {
         return node instanceof Collate collate ? strip(collate.operand) : node;

@@ -8,7 +8,7 @@ import org.tarndb.parser.ast.Position;
 public record TransactionModes(
         @Nullable IsolationLevel isolation,
         @Nullable Boolean readOnly,
-
+        @Nullable Boolean deferrable,
         @Nullable TransactionDurability durability,
         Position position)
         implements Node {

@@ -15,14 +15,14 @@ import org.tarndb.parser.ast.QualifiedName;
  * @param modifiers the length, or the precision and scale
  * @param interval the fields of an INTERVAL type, or null
  * @param array whether the type is an array of the named type
- * @param ascii whether a column of this type is declared with {@code COLLATE "C"} or an equivalent
+ * @param collation the collation that a column of this type is declared with, or null
  */
 public record TypeName(
         QualifiedName name,
         List<Integer> modifiers,
         @Nullable IntervalQualifier interval,
         boolean array,
-        boolean ascii,
+        @Nullable String collation,
         Position position)
         implements Node {
     public TypeName {
@@ -35,7 +35,7 @@ public record TypeName(
             @Nullable IntervalQualifier interval,
             boolean array,
             Position position) {
-        this(name, modifiers, interval, array, false, position);
+        this(name, modifiers, interval, array, null, position);
     }
 
     /** Creates the name of a built-in type without modifiers. */

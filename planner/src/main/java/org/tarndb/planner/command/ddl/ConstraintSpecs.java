@@ -119,10 +119,13 @@ final class ConstraintSpecs {
             throw StatementErrors.unsupported("MATCH " + node.match(), node);
         }
         requireDistinct(node.referencedColumns(), "referenced key");
-        rejectActionsOnGeneratedColumns(node);
+        List<Integer> columns = node.columns().stream()
+                .map(column -> NameResolver.requireColumn(table, column))
+                .toList();
+        requireAssignable(node, columns);
         return new ForeignKeySpec(
                 name(node.name(), texts(node.columns()), "fkey"),
-                ordinals(node.columns(), "foreign key"),
+                columns,
                 resolver.requireTable(node.table()).name(),
                 texts(node.referencedColumns()),
                 action(node.onDelete()),
@@ -131,15 +134,15 @@ final class ConstraintSpecs {
                 node.deferrability() == Deferrability.INITIALLY_DEFERRED);
     }
 
-    private void rejectActionsOnGeneratedColumns(TableConstraint.ForeignKey node) {
+    private void requireAssignable(TableConstraint.ForeignKey node, List<Integer> columns) {
         Set<ReferentialAction> assigning = Set.of(ReferentialAction.SET_NULL, ReferentialAction.SET_DEFAULT);
         boolean assigns = assigning.contains(action(node.onDelete()))
                 || assigning.contains(action(node.onUpdate()))
                 || action(node.onUpdate()) == ReferentialAction.CASCADE;
-        if (assigns
-                && ordinals(node.columns(), "foreign key").stream()
-                        .map(table.columns()::get)
-                        .anyMatch(ColumnDef::isGenerated)) {
+        if (assigns && Set.copyOf(columns).size() < columns.size()) {
+            throw StatementErrors.unsupported("an action that assigns to a repeated column", node);
+        }
+        if (assigns && columns.stream().map(table.columns()::get).anyMatch(ColumnDef::isGenerated)) {
             throw errorAt(
                     node,
                     ErrorCode.SYNTAX_ERROR,

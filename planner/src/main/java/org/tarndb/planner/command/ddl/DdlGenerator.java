@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgRoutines;
@@ -98,7 +99,10 @@ public final class DdlGenerator {
     static String declaredType(ColumnDef column) {
         DomainDef.Use domain = column.domain();
         return (domain == null ? type(column.type()) : name(domain.definition()) + (domain.array() ? "[]" : ""))
-                + (Collation.of(column.type()) == Collation.C ? " COLLATE \"C\"" : "");
+                + (Collation.of(column.type()).isAscii()
+                        ? " COLLATE "
+                                + Identifiers.quote(Collation.of(column.type()).sqlName())
+                        : "");
     }
 
     /** Returns the name of a type that is valid under every search path. */

@@ -285,6 +285,6 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
     }
 
     static String typeName(ColumnDef value) {
-        return DdlGenerator.declaredType(value).replace(" COLLATE \"C\"", "");
+        return DdlGenerator.declaredType(value).replaceFirst(" COLLATE (\"[A-Z]+\"|\\w+)$", "");
     }
 }

@@ -54,6 +54,23 @@ final class StoredExpressions {
         rewrite(schema, table, ordinal, replacement, (expression, column) -> rewriter);
     }
 
+    /** Rewrites all expressions of a locked table, preserving their meaning. */
+    static void rewrite(SchemaEditor schema, TableDef table, SqlRewriter rewriter) {
+        rewrite(schema, table, (expression, column) -> rewriter);
+    }
+
+    private static void rewrite(SchemaEditor schema, TableDef table, Rewriters rewriters) {
+        if (!table.columns().isEmpty()) {
+            rewrite(schema, table, 0, table.columns().get(0), rewriters);
+        } else if (table.checks().isEmpty() && table.indexes().isEmpty()) {
+            TriggerCommands.rewrite(schema, table, sql -> rewriters.rewrite(sql, TRIGGER_CONDITION));
+        } else {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "cannot change the expressions of " + table.describe() + " because it has no columns");
+        }
+    }
+
     /** A source of rewriters that depend on the expression. */
     @FunctionalInterface
     private interface Rewriters {
@@ -80,8 +97,7 @@ final class StoredExpressions {
                         List.of(Catalog.DEFAULT_SCHEMA),
                         ddl.session().searchPath().temporarySchema()));
         ExpressionBinder binder = new ExpressionBinder(context, RowScope.of(table, null), "stored expressions");
-        TableDef current = ddl.current(table);
-        rewrite(ddl.schema(), current, 0, current.columns().get(0), (expression, column) -> {
+        rewrite(ddl.schema(), ddl.current(table), (expression, column) -> {
             if (column == TRIGGER_CONDITION) {
                 TriggerConditions.bind(expression, table, context);
             } else {

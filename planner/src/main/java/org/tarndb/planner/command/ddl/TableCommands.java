@@ -73,7 +73,8 @@ public final class TableCommands {
         }
         constraints.addAll(node.constraints());
         TableConstraint.PrimaryKey key = primaryKey(name, constraints);
-        requireColumnNames(nodes.stream().map(ColumnDefinition::name).toList());
+        ConstraintSpecs.requireDistinct(
+                nodes.stream().map(ColumnDefinition::name).toList(), "table definition");
         ColumnDefinitions definitions = new ColumnDefinitions(ddl, name);
         List<ColumnDef> columns = nodes.stream()
                 .map(column -> definitions.define(
@@ -160,14 +161,6 @@ public final class TableCommands {
         return List.copyOf(distinct.values());
     }
 
-    private static void requireColumnNames(List<Identifier> names) {
-        ConstraintSpecs.requireDistinct(names, "table definition");
-        if (names.isEmpty()) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED, "a table or view without columns is not supported");
-        }
-    }
-
     /** Returns the columns of a table or view that a query defines. Explicit names replace the leading labels. */
     static List<ColumnDef> columnsOf(List<ResultColumn> results, List<Identifier> explicitNames, Node statement) {
         if (explicitNames.size() > results.size()) {
@@ -201,7 +194,7 @@ public final class TableCommands {
                             null)
                     .withDomain(result.domain()));
         }
-        requireColumnNames(names);
+        ConstraintSpecs.requireDistinct(names, "table definition");
         return columns;
     }
 

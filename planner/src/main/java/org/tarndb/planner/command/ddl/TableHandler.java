@@ -37,7 +37,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
 
     @Override
     void rewrite(DdlContext ddl, TableDef table, SqlRewriter rewriter) {
-        StoredExpressions.rewrite(ddl.schema(), table, 0, table.columns().get(0), rewriter);
+        StoredExpressions.rewrite(ddl.schema(), table, rewriter);
         ViewHandler.rewriteQuery(ddl, ddl.current(table), rewriter);
     }
 

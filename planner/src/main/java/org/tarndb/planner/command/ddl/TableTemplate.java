@@ -120,7 +120,9 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
     }
 
     private IndexDef copyIndex(TableDef table, IndexDef index, TableDef copy) {
-        int offset = copy.ordinalOf(table.columns().get(0).name());
+        int offset = table.columns().isEmpty()
+                ? 0
+                : copy.ordinalOf(table.columns().get(0).name());
         IndexShape shape = index.shape()
                 .withOrdinals(ordinal -> ordinal + offset)
                 .withUses(index.shape().uses().stream()

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.api.FunctionInfo;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgNames;
@@ -160,6 +162,22 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_function_is_visible(oid) -> boolean",
                 "Whether the search path finds a function.",
                 a -> routine(a).map(names(a)::isVisible).or(() -> function(a).map(function -> true)));
+        Stream.of(
+                        "collation coll",
+                        "conversion con",
+                        "opclass opc",
+                        "operator opr",
+                        "opfamily opf",
+                        "ts_config cfg",
+                        "ts_dict dict",
+                        "ts_parser prs",
+                        "ts_template tmpl")
+                .map(entry -> entry.split(" ", 2))
+                .forEach(entry -> lookup(
+                        d,
+                        "pg_" + entry[0] + "_is_visible(oid) -> boolean",
+                        "Whether the search path finds an object of `pg_" + entry[0] + "`.",
+                        a -> isInSearchedSchema(a, "pg_" + entry[0], entry[1] + "namespace")));
         d.scalar(
                         "pg_my_temp_schema() -> oid",
                         "The session's temporary schema, or 0.",
@@ -171,6 +189,18 @@ final class ObjectFunctions implements FunctionLibrary {
                         a -> !names(a).path()
                                 .canAccess(Objects.requireNonNullElse(objects(a).schema(a.integer(0)), "")))
                 .stable();
+    }
+
+    /** Tests an object of a kind that users cannot create, so that no other object can hide it. */
+    private static Optional<Boolean> isInSearchedSchema(Arguments a, String catalog, String schemaColumn) {
+        Parameters oid = new Parameters(1);
+        oid.set(0, SqlType.OID, a.value(0));
+        String sql = "SELECT " + schemaColumn + " FROM pg_catalog." + catalog + " WHERE oid = $1";
+        try (Rows rows = Objects.requireNonNull(
+                a.context().statements().executeReadOnly(sql, oid).rows())) {
+            return Optional.ofNullable(rows.next() ? objects(a).schema((Long) rows.getObject(0)) : null)
+                    .map(schema -> names(a).prefix(schema).isEmpty());
+        }
     }
 
     private static void definitions(Declarations d) {
@@ -376,7 +406,7 @@ final class ObjectFunctions implements FunctionLibrary {
     private static void absentFeatures(Declarations d) {
         lookup(
                 d,
-                "pg_get_ruledef(oid [, pretty boolean]) -> text; pg_get_statisticsobjdef pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_partition_constraintdef(oid) -> text",
+                "pg_get_ruledef(oid [, pretty boolean]) -> text; pg_get_statisticsobjdef pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_partition_constraintdef(oid) -> text; pg_statistics_obj_is_visible(oid) -> boolean",
                 "Always null.",
                 a -> Optional.empty());
         d.scalar("pg_tablespace_location(oid) -> text", "An empty string.", a -> "");
