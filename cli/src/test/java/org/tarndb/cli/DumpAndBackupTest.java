@@ -232,7 +232,7 @@ class DumpAndBackupTest {
                         .setOut(new PrintWriter(out))
                         .execute("salvage", path("a"), path("b")));
         for (String text :
-                List.of("(id) = (0) through (id) = (1000)", "parent_code_key", "child_id_fkey", "child_code_fkey")) {
+                List.of("(id)=(0) through (id)=(1000)", "parent_code_key", "child_id_fkey", "child_code_fkey")) {
             assertTrue(out.toString().contains(text), out::toString);
         }
         assertEquals(before, contentsOf("a"));

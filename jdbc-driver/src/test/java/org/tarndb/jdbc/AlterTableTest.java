@@ -121,7 +121,7 @@ class AlterTableTest {
     void setsAndDropsNotNull() throws SQLException {
         execute("CREATE TABLE t (a INT PRIMARY KEY, b INT)", "INSERT INTO t VALUES (1, NULL)");
         SQLException e = assertState("23502", () -> run(db, "ALTER TABLE t ALTER b SET NOT NULL"));
-        assertTrue(String.valueOf(e.getMessage()).contains("(a) = (1)"), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("(a)=(1)"), e.getMessage());
         execute("UPDATE t SET b = 1", "ALTER TABLE t ALTER b SET NOT NULL");
         assertState("23502", () -> run(db, "UPDATE t SET b = NULL"));
         execute("ALTER TABLE t ALTER b DROP NOT NULL", "UPDATE t SET b = NULL");
@@ -145,7 +145,7 @@ class AlterTableTest {
         assertEquals(List.of("2"), rows("SELECT a FROM t WHERE b = 2.25"));
         assertEquals(List.of("yyy"), rows("SELECT c FROM t WHERE a = 2"));
         SQLException e = assertState("22003", () -> run(db, "ALTER TABLE t ALTER a TYPE INT"));
-        assertTrue(String.valueOf(e.getMessage()).contains("(a) = (5000000000)"), e.getMessage());
+        assertTrue(String.valueOf(e.getMessage()).contains("(a)=(5000000000)"), e.getMessage());
         assertState("22001", () -> run(db, "ALTER TABLE t ALTER c TYPE VARCHAR(3)"));
         assertState("42804", () -> run(db, "ALTER TABLE t ALTER c TYPE INT"));
         execute("INSERT INTO t VALUES (9, 2.0001, 'q', 1)");

@@ -74,9 +74,9 @@ class ForeignKeyTest {
                 "CREATE TABLE person (id INT PRIMARY KEY, city INT CONSTRAINT lives_in REFERENCES city)",
                 "INSERT INTO city VALUES (1, 10), (2, NULL)",
                 "INSERT INTO person VALUES (7, 1), (8, NULL)");
-        assertMessage("23503", "INSERT INTO person VALUES (9, 5)", "lives_in", "person", "city", "(id) = (9)", "= (5)");
-        assertMessage("23503", "DELETE FROM city WHERE id = 1", "lives_in", "person", "city", "(id) = (7)", "= (1)");
-        assertMessage("23514", "UPDATE city SET size = -3 WHERE id = 2", "positive", "city", "(id) = (2)", "-3");
+        assertMessage("23503", "INSERT INTO person VALUES (9, 5)", "lives_in", "person", "city", "Key (city)=(5)");
+        assertMessage("23503", "DELETE FROM city WHERE id = 1", "lives_in", "person", "city", "Key (id)=(1)");
+        assertMessage("23514", "UPDATE city SET size = -3 WHERE id = 2", "positive", "city", "(2, -3)");
         assertEquals(List.of("1 10", "2 null"), rows(connection, "SELECT * FROM city ORDER BY id"));
     }
 

@@ -363,7 +363,7 @@ class LsmEngineTest {
         SimulatedFileSystem image = files.kill();
         Salvage.Report report = Salvage.run(image.env(1), DIRECTORY, DIRECTORY.resolveSibling("salvaged"));
         assertEquals(
-                List.of("rows of table \"doc\" from (id) = (0) through (id) = (0)"),
+                List.of("rows of table \"doc\" from (id)=(0) through (id)=(0)"),
                 report.ranges().stream().map(Salvage.LostRange::description).toList());
         assertEquals(
                 List.of(),

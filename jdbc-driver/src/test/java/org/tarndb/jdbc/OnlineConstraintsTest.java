@@ -287,9 +287,9 @@ class OnlineConstraintsTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "UNIQUE; INSERT INTO t VALUES (50, 3); 23505; constraint \"c\", table \"t\", (id) = (50), (id) = (13), (v) = (3)",
+                "UNIQUE; INSERT INTO t VALUES (50, 3); 23505; constraint \"c\", table \"t\", (id)=(50), (id)=(13), (v)=(3)",
                 "FOREIGN_KEY; INSERT INTO t VALUES (50, 77); 23503; foreign key constraint \"c\", table \"t\","
-                        + " (id) = (50), (v) = (77), table \"p\"",
+                        + " (id)=(50), (v)=(77), table \"p\"",
             })
     void reportsViolatingRowInErrorAndView(BuildCase build, String violation, String state, String parts)
             throws SQLException {

@@ -51,7 +51,7 @@ class SqlReferenceTest {
             sql.execute("CREATE TABLE \"Orders\" (id INT)");
             SQLException error = assertThrows(SQLException.class, () -> sql.execute("SELECT * FROM Orders"));
             assertEquals(
-                    "table \"orders\" does not exist (line 1, column 15)\n  Hint: Did you mean \"Orders\"?",
+                    "relation \"orders\" does not exist (line 1, column 15)\n  Hint: Did you mean \"Orders\"?",
                     error.getMessage());
         }
     }

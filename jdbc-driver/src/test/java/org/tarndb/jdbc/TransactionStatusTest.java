@@ -233,7 +233,7 @@ class TransactionStatusTest {
             Sql.await(() -> !rows(observer, waits).isEmpty());
             assertEquals(
                     List.of(List.of(
-                            "row (id) = (7) of table \"t\"",
+                            "row (id)=(7) of table \"t\"",
                             "ROW",
                             "WRITE",
                             waiterId,

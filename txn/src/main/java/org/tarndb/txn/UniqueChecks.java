@@ -158,7 +158,7 @@ final class UniqueChecks {
             SortedStore entries = ownEntries(added.index, own);
             byte[] holder = DuplicateKeys.findDuplicate(entries, added.index, added.key, added.rowKey);
             if (holder != null) {
-                throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
+                throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key);
             }
         }
     }
@@ -183,7 +183,7 @@ final class UniqueChecks {
             byte[] row = statement.rowIn(tip, added.table, holder);
             if (row != null && isConfirmed(added, holder, row)) {
                 RowWriter.requireVisible(transaction, view, added.table, holder, row);
-                throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
+                throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key);
             }
             statement.awaitDecided(tip);
         }

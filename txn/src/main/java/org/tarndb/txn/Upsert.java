@@ -93,7 +93,7 @@ public final class Upsert {
     public static TarnException noArbiter() {
         return new TarnException(
                 ErrorCode.INVALID_COLUMN_REFERENCE,
-                "there is no unique constraint matching the ON CONFLICT specification");
+                "there is no unique or exclusion constraint matching the ON CONFLICT specification");
     }
 
     /** Inserts a row and returns null, or returns the row that it conflicts with. */

@@ -282,7 +282,7 @@ final class BuildFixture implements AutoCloseable {
     void finishWithDuplicate(long key) {
         finishWith(JobPhase.FAILED);
         String error = build().status().error();
-        assertTrue(error != null && error.contains("(B) = (" + key + ")"), "names the key: " + error);
+        assertTrue(error != null && error.contains("(B)=(" + key + ")"), "names the key: " + error);
         assertFalse(db.indexExists(INDEX.name()));
     }
 

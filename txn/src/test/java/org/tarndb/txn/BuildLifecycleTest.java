@@ -67,7 +67,7 @@ class BuildLifecycleTest {
             assertEquals(ErrorCode.UNIQUE_VIOLATION, e.code());
             String message = e.getMessage();
             assertNotNull(message);
-            assertTrue(message.contains("(A) = (1)") && message.contains("(A) = (2)"), message);
+            assertTrue(message.contains("(A)=(1)") && message.contains("(A)=(2)"), message);
         }
     }
 

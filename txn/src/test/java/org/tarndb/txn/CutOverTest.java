@@ -208,7 +208,7 @@ class CutOverTest {
         Job failed = start(change::apply, JobSettings.DEFAULT);
         TarnException error = Objects.requireNonNull(failed.status().failure());
         assertEquals(state, error.code().sqlState());
-        assertTrue(String.valueOf(error.detail()).contains("(A) = (90)"), error::getMessage);
+        assertTrue(String.valueOf(error.detail()).contains("(A)=(90)"), error::getMessage);
         assertTrue(db.table().hasSameDefinition(before));
         assertEquals(before.indexes(), db.table().storedIndexes());
 

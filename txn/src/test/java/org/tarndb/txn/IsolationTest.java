@@ -452,7 +452,7 @@ class IsolationTest {
         TarnException e = call.failure(TarnException.class);
         assertEquals(ErrorCode.LOCK_TIMEOUT, e.code());
         assertTrue(message(e).contains("UPDATE {2, 21}"), e::toString);
-        assertTrue(message(e).contains("(A) = (2)"), e::toString);
+        assertTrue(message(e).contains("(A)=(2)"), e::toString);
         holder.rollback();
         commit(waiter);
         assertEquals(Map.of(1L, 11L, 2L, 20L), db.rows());

@@ -367,7 +367,7 @@ class JobModelTest {
                 assertEquals(ending != Ending.ROLLBACK, changed);
             } else if (error.code().sqlState().matches("2[23]...")) {
                 assertTrue(hadBadRow, () -> "no row was bad: " + error);
-                assertTrue(String.valueOf(error.detail()).contains("(A) = "), () -> "no key: " + error);
+                assertTrue(String.valueOf(error.detail()).contains("(A)="), () -> "no key: " + error);
                 assertFalse(changed && !usesFiles());
             } else if (!usesFiles()) {
                 assertFalse(changed);

@@ -155,7 +155,7 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
     void finishWithOrphan(long child, String key) {
         finish(JobPhase.FAILED);
         String error = String.valueOf(build().status().error());
-        assertTrue(error.contains("(ID) = (" + child + ")") && error.contains(key), error);
+        assertTrue(error.contains("(ID)=(" + child + ")") && error.contains(key), error);
     }
 
     /** Runs {@code body} in a transaction and commits it. */

@@ -113,7 +113,7 @@ class OnlineForeignKeyTest {
         try (OnlineForeignKeyFixture fixture = fixture(toUnique)) {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
             fixture.register();
-            fixture.finishWithOrphan(11, toUnique ? "(P) = (107)" : "(P) = (7)");
+            fixture.finishWithOrphan(11, toUnique ? "(P)=(107)" : "(P)=(7)");
             assertEquals(Map.of(10L, 1L, 11L, 7L), fixture.tables.children());
         }
     }
@@ -139,7 +139,7 @@ class OnlineForeignKeyTest {
                 if (outcome == Outcome.CONFIRMED) {
                     fixture.finish(JobPhase.DONE);
                 } else {
-                    fixture.finishWithOrphan(11, "(P) = (7)");
+                    fixture.finishWithOrphan(11, "(P)=(7)");
                 }
             }
         }
@@ -152,7 +152,7 @@ class OnlineForeignKeyTest {
             fixture.register();
             ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             writer.execute(() -> fixture.tables.deleteChild(writer.transaction, 11));
-            fixture.finishWithOrphan(11, "(P) = (7)");
+            fixture.finishWithOrphan(11, "(P)=(7)");
             writer.commitAndConfirm();
         }
     }
@@ -165,7 +165,7 @@ class OnlineForeignKeyTest {
             fixture.buildIndex();
             fixture.commit(transaction -> fixture.tables.reparentChild(transaction, 11, 7L));
             fixture.commit(transaction -> fixture.tables.renumberChild(transaction, 11, 5));
-            fixture.finishWithOrphan(5, "(P) = (7)");
+            fixture.finishWithOrphan(5, "(P)=(7)");
         }
     }
 
@@ -185,7 +185,7 @@ class OnlineForeignKeyTest {
             mover.prepare();
             repairer.failJournalWrite();
             fixture.confirmAll();
-            fixture.finishWithOrphan(11, "(P) = (7)");
+            fixture.finishWithOrphan(11, "(P)=(7)");
         }
     }
 
@@ -221,7 +221,7 @@ class OnlineForeignKeyTest {
             fixture.register();
             decide(orphan, outcome);
             if (outcome == Outcome.CONFIRMED) {
-                fixture.finishWithOrphan(11, "(P) = (7)");
+                fixture.finishWithOrphan(11, "(P)=(7)");
             } else {
                 fixture.finish(JobPhase.DONE); // The registration also rolled back and is retried.
             }
@@ -352,7 +352,7 @@ class OnlineForeignKeyTest {
             fixture.buildIndex();
             fixture.commit(transaction -> fixture.tables.deleteParent(transaction, 1));
             assertEquals(Map.of(12L, 2L, 13L, 7L), fixture.tables.children());
-            fixture.finishWithOrphan(13, "(P) = (7)");
+            fixture.finishWithOrphan(13, "(P)=(7)");
         }
     }
 
@@ -374,7 +374,7 @@ class OnlineForeignKeyTest {
             writer.execute(() -> fixture.tables.reparentChild(writer.transaction, 11, 7L));
             writer.execute(() -> fixture.tables.insertParent(writer.transaction, 5));
             writer.commitAndConfirm();
-            fixture.finishWithOrphan(11, "(P) = (107)");
+            fixture.finishWithOrphan(11, "(P)=(107)");
         }
     }
 

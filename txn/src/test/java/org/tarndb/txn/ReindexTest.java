@@ -204,8 +204,8 @@ class ReindexTest {
         TarnException failure = build.status().failure();
         assertTrue(failure != null && failure.code() == ErrorCode.INDEX_CORRUPTED, String.valueOf(failure));
         String message = String.valueOf(failure.getMessage());
-        assertTrue(message.contains("(A) = (1)") && message.contains("(A) = (3)"), message);
-        assertTrue(message.contains("(B) = (10)"), message);
+        assertTrue(message.contains("(A)=(1)") && message.contains("(A)=(3)"), message);
+        assertTrue(message.contains("(B)=(10)"), message);
         db.close();
     }
 

@@ -135,7 +135,7 @@ class SerializableTest {
         db.insert(transaction, 11, 5L);
         update(10, 7);
         String message = assertFails(transaction);
-        assertTrue(message.contains("(A) = (10)") && message.contains("table \"T\""), message);
+        assertTrue(message.contains("(A)=(10)") && message.contains("table \"T\""), message);
         assertFalse(transaction.isActive());
     }
 
@@ -318,7 +318,7 @@ class SerializableTest {
             String message = assertFails(transaction);
             assertTrue(message.contains("table \"T\""), message);
         } else {
-            assertTrue(assertFails(transaction).contains("(B) = (77)"), "the row changed, its entry did not");
+            assertTrue(assertFails(transaction).contains("(B)=(77)"), "the row changed, its entry did not");
         }
     }
 

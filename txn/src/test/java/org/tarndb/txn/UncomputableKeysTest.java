@@ -60,7 +60,7 @@ class UncomputableKeysTest {
         assertNotNull(error);
         assertTrue(
                 error.contains("index \"I\"")
-                        && error.contains("(A) = (" + a + ")")
+                        && error.contains("(A)=(" + a + ")")
                         && error.contains("division by zero"),
                 "names index, row and cause: " + error);
         assertFalse(fixture.db.indexExists(BuildFixture.INDEX.name()));
@@ -71,7 +71,7 @@ class UncomputableKeysTest {
         assertEquals(ErrorCode.DIVISION_BY_ZERO, error.code());
         String message = String.valueOf(error.getMessage());
         assertTrue(
-                message.contains("index \"I\"") && message.contains("(A) = (") && message.contains("division by zero"),
+                message.contains("index \"I\"") && message.contains("(A)=(") && message.contains("division by zero"),
                 "names index, row and cause: " + message);
     }
 
@@ -267,7 +267,7 @@ class UncomputableKeysTest {
                     statement -> statement.schema().indexes().createIndex(fixture.db.table(), kind.spec())));
             TarnException failure = call.failure(TarnException.class);
             assertEquals(ErrorCode.DIVISION_BY_ZERO, failure.code());
-            assertTrue(String.valueOf(failure.getMessage()).contains("(A) = (2)"), failure::getMessage);
+            assertTrue(String.valueOf(failure.getMessage()).contains("(A)=(2)"), failure::getMessage);
             writer.rollback();
         }
     }

@@ -202,7 +202,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         return errorAt(
                         name,
                         kind.isRelation() ? ErrorCode.UNDEFINED_TABLE : ErrorCode.UNDEFINED_OBJECT,
-                        kind.label() + " \"" + name + "\" does not exist")
+                        (kind.isRelation() ? "relation" : kind.label()) + " \"" + name + "\" does not exist")
                 .withHint(SpellingHints.suggest(resolved.name(), candidates));
     }
 
@@ -236,7 +236,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
             throw errorAt(
                     column,
                     ErrorCode.UNDEFINED_COLUMN,
-                    "column \"" + column + "\" of " + relation.describe() + " does not exist");
+                    "column \"" + column + "\" of " + relation.describeRelation() + " does not exist");
         }
         return ordinal;
     }

@@ -380,7 +380,7 @@ public final class RowScope implements Scope {
         if (name.last().text().matches("ctid|tableoid|[xc]m(in|ax)")) {
             return StatementErrors.unsupported("system column \"" + name.last() + "\"", name);
         }
-        return errorAt(name, ErrorCode.UNDEFINED_COLUMN, "column \"" + name + "\" does not exist")
+        return errorAt(name, ErrorCode.UNDEFINED_COLUMN, "column " + (name.isSimple() ? "\"" + name + "\"" : name) + " does not exist")
                 .withHint(SpellingHints.suggest(
                         name.last().text(),
                         candidates.stream().map(OutputColumn::label).toList()));

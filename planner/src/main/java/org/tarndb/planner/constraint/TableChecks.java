@@ -43,7 +43,7 @@ public final class TableChecks {
                     if (check.def.notNull()
                             ? table.layout().isNull(row, check.def.column(table))
                             : !check.condition.isSatisfiedBy(table.layout(), row, context)) {
-                        throw violation(table, check, key, row);
+                        throw violation(table, check, row);
                     }
                 }
             }
@@ -57,27 +57,17 @@ public final class TableChecks {
         };
     }
 
-    private static TarnException violation(TableDef table, Check check, byte[] key, byte[] row) {
+    private static TarnException violation(TableDef table, Check check, byte[] row) {
+        @Nullable Object[] values = table.layout().decodeInline(row);
         if (check.def.notNull()) {
-            return RowAssembler.notNullError(table, check.def.column(table))
-                    .withDetail("The value is NULL in row " + table.describeKey(key) + ".");
+            return RowAssembler.notNullError(table, check.def.column(table), values);
         }
         return new TarnException(
                         ErrorCode.CHECK_VIOLATION,
-                        "new row for table \"" + table.name() + "\" violates check constraint \"" + check.def.name()
-                                + "\"")
+                        "new row for relation \"" + table.name().name() + "\" violates check constraint \""
+                                + check.def.name() + "\"")
                 .withSubject(table.name().constraintSubject(check.def.name()))
-                .withDetail("Condition " + check.def.sql() + " is false for row " + table.describeKey(key)
-                        + describe(table, check.condition, row) + ".");
-    }
-
-    private static String describe(TableDef table, CheckCondition condition, byte[] row) {
-        List<String> values = new ArrayList<>();
-        for (int column : condition.columns()) {
-            values.add(table.columns().get(column).name() + " = "
-                    + table.layout().type(column).literal(table.layout().get(row, column)));
-        }
-        return values.isEmpty() ? "" : " with " + String.join(", ", values);
+                .withDetail(table.describeFailingRow(values));
     }
 
     /** A cache of compiled constraints. An entry lives as long as its table definition. Thread-safe. */

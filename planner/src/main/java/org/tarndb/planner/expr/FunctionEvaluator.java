@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.ArithmeticErrors;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.util.List;
@@ -82,10 +83,9 @@ class FunctionEvaluator extends CompiledExpr {
             }
             return value instanceof BigDecimal decimal ? Numbers.round(decimal, type) : value;
         } catch (ArithmeticException | DateTimeException e) {
-            throw new TarnException(
-                    type.kind().isNumeric() ? ErrorCode.NUMERIC_OUT_OF_RANGE : ErrorCode.DATETIME_OVERFLOW,
-                    "result of " + name + " is out of range for type " + type,
-                    e);
+            throw type.kind().isNumeric()
+                    ? ArithmeticErrors.overflow(name, type)
+                    : new TarnException(ErrorCode.DATETIME_OVERFLOW, type.shortName() + " out of range", e);
         }
     }
 }

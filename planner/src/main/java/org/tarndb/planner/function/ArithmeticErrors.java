@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -15,8 +16,7 @@ public final class ArithmeticErrors {
 
     /** Creates the error for an operation whose result does not fit its type (SQLSTATE 22003). */
     public static TarnException overflow(String operation, SqlType type) {
-        return new TarnException(
-                ErrorCode.NUMERIC_OUT_OF_RANGE, "result of " + operation + " is out of range for type " + type);
+        return Numbers.overflow(type).withDetail("The result of " + operation + " does not fit type " + type + ".");
     }
 
     public static void checkLogarithm(double sign) {

@@ -119,7 +119,7 @@ final class CommandSession implements SessionControl {
     @Override
     public void write(Consumer<StatementScope> body) {
         StatementBody<Boolean> attempt = session.sentNotices().withoutRepeats(authorized(body));
-        session.executor().write(false, cancellation(), transaction -> {
+        session.executor().write(prepared, false, cancellation(), transaction -> {
             // MigrationRules has seen the tables of any operators. Only written rows have pending checks.
             if (prepared.planned().plan().operators() == null
                     && (transaction.hasWrittenRows() || !(parsed.statement() instanceof SetConstraints))) {
@@ -136,7 +136,7 @@ final class CommandSession implements SessionControl {
         if (!runsAlone()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, statement + " cannot run inside a transaction block");
         }
-        session.executor().write(true, cancellation(), transaction -> {
+        session.executor().write(prepared, true, cancellation(), transaction -> {
             transaction.setDurability(Durability.SYNC);
             return transaction.execute(description(), cancellation(), authorized(body));
         });
@@ -144,7 +144,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void writeProvisionally(JobSettings settings, Consumer<StatementScope> ddl) {
-        session.executor().write(false, cancellation(), transaction -> {
+        session.executor().write(prepared, false, cancellation(), transaction -> {
             transaction.executeProvisional(
                     description(), cancellation(), settings, this::reportProgress, authorized(ddl));
             return true;
@@ -154,7 +154,7 @@ final class CommandSession implements SessionControl {
     @Override
     public @Nullable Job startJob(JobSettings settings, Consumer<StatementScope> ddl) {
         return session.executor()
-                .write(
+                .write(prepared,
                         true,
                         cancellation(),
                         transaction -> Optional.ofNullable(

@@ -478,7 +478,7 @@ final class StatementExecutor {
         if (mode.isReadOnly()) {
             throw notReadOnly(prepared);
         }
-        Rows rows = write(prepared.sql(), context.cancellation(), scope -> {
+        Rows rows = write(prepared, context.cancellation(), scope -> {
             StatementPlan plan = lockedPlan(prepared, scope, context);
             Rows locked = plan instanceof LockingPlan locking
                     ? open(locking, prepared.sql(), scope, context, mode, limit)
@@ -517,7 +517,7 @@ final class StatementExecutor {
     }
 
     private Result write(DefaultPreparedSql prepared, StatementContext context) {
-        return write(prepared.sql(), context.cancellation(), scope -> {
+        return write(prepared, context.cancellation(), scope -> {
             DmlPlan plan = (DmlPlan) lockedPlan(prepared, scope, context);
             Result result = plan.run(scope, context);
             if (result.rows() != null && !transaction.commitsEachStatement()) {
@@ -554,16 +554,16 @@ final class StatementExecutor {
         return plan.execute(new CommandSession(session, prepared, context));
     }
 
-    private <R> R write(String sql, Cancellation cancellation, StatementBody<R> body) {
+    private <R> R write(DefaultPreparedSql prepared, Cancellation cancellation, StatementBody<R> body) {
         StatementBody<R> attempt = session.sentNotices().withoutRepeats(body);
-        return write(false, cancellation, current -> current.execute(sql, cancellation, attempt));
+        return write(prepared, false, cancellation, current -> current.execute(prepared.sql(), cancellation, attempt));
     }
 
     /** Runs a writing statement like {@link #inTransaction}. */
-    <R> R write(boolean alone, Cancellation cancellation, Function<Transaction, R> statement) {
+    <R> R write(DefaultPreparedSql prepared, boolean alone, Cancellation cancellation, Function<Transaction, R> statement) {
         session.sentNotices().enter();
         try {
-            return inTransaction(alone, cancellation, current -> statement.apply(requireWritable(current)));
+            return inTransaction(alone, cancellation, current -> statement.apply(requireWritable(current, prepared)));
         } finally {
             session.sentNotices().exit();
         }
@@ -632,10 +632,13 @@ final class StatementExecutor {
         }
     }
 
-    private static Transaction requireWritable(Transaction current) {
+    private static Transaction requireWritable(Transaction current, DefaultPreparedSql prepared) {
         if (current.isReadOnly()) {
+            String command = prepared.planned().plan() instanceof LockingPlan
+                    ? "SELECT with locks or changes"
+                    : StatementTable.tag(prepared.parsed().statement()).replace("INSERT 0", "INSERT");
             throw new TarnException(
-                            ErrorCode.READ_ONLY_TRANSACTION, "cannot modify or lock data in a read-only transaction")
+                            ErrorCode.READ_ONLY_TRANSACTION, "cannot execute " + command + " in a read-only transaction")
                     .withHint("Use a read-write connection and a READ WRITE transaction.");
         }
         return current;

@@ -112,7 +112,7 @@ class BuildControlTest {
         scheduler.runUntilIdle();
         assertEquals(
                 "[[FAILED, YES, 23505, true]]",
-                view("phase, is_unique, sql_state, error LIKE '%(v) = (40)%' AND ended IS NOT NULL"));
+                view("phase, is_unique, sql_state, error LIKE '%(v)=(40)%' AND ended IS NOT NULL"));
     }
 
     @Test

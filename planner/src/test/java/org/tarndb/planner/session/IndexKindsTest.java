@@ -65,7 +65,7 @@ class IndexKindsTest {
         assertTrue(shape("i").columns().get(1).nullsFirst());
         assertEquals(4, entries("i"));
         TarnException e = client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (5, 'ANN', NULL, 10)");
-        assertTrue(String.valueOf(e.getMessage()).contains("(lower(name), n + 1) = ('ann', 11)"), e::getMessage);
+        assertTrue(String.valueOf(e.getMessage()).contains("(lower(name), n + 1)=(ann, 11)"), e::getMessage);
         client.run("INSERT INTO t VALUES (5, 'ANN', NULL, 11), (6, NULL, NULL, NULL)");
         client.run("UPDATE t SET name = 'ann', n = n + 1 WHERE id IN (1, 5)");
         assertEquals(6, entries("i"));
@@ -235,7 +235,7 @@ class IndexKindsTest {
         client.run("INSERT INTO t VALUES (7, 'x', NULL, 7)");
         TarnException e = client.fails(ErrorCode.DIVISION_BY_ZERO, "INSERT INTO t VALUES (8, 'x', NULL, 0)");
         String message = String.valueOf(e.getMessage());
-        assertTrue(message.contains("index \"i\"") && message.contains("(id) = (8)"), message);
+        assertTrue(message.contains("index \"i\"") && message.contains("(id)=(8)"), message);
         client.run("COMMIT");
         // The condition keeps index j, whose build may not have failed yet, from raising its own error.
         client.fails(ErrorCode.DIVISION_BY_ZERO, "UPDATE t SET n = n - 7 WHERE status IS NULL");

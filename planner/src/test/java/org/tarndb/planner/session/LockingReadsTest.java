@@ -111,7 +111,7 @@ class LockingReadsTest {
         for (String strength : List.of("UPDATE", "SHARE")) {
             String message =
                     b.fails(ErrorCode.LOCK_NOT_AVAILABLE, "SELECT * FROM job WHERE id = 1 FOR " + strength + " NOWAIT");
-            assertTrue(message.contains("(id) = (1)"), message);
+            assertTrue(message.contains("(id)=(1)"), message);
             assertTrue(message.contains("running SELECT owner FROM job WHERE id = 1 FOR UPDATE"), message);
         }
         assertEquals("[[2, new, 2]]", b.run("SELECT * FROM job WHERE id = 2 FOR UPDATE NOWAIT"));

@@ -115,13 +115,13 @@ class OnlineConstraintsTest {
         runBuild();
         TarnException duplicate = unique.failure(TarnException.class);
         assertEquals(ErrorCode.UNIQUE_VIOLATION, duplicate.code());
-        assertTrue(String.valueOf(duplicate.getMessage()).contains("(v) = (20)"), duplicate.getMessage());
+        assertTrue(String.valueOf(duplicate.getMessage()).contains("(v)=(20)"), duplicate.getMessage());
         Call<Long> key = startBlocked(ADD_FOREIGN_KEY);
         runBuild();
         TarnException orphan = key.failure(TarnException.class);
         assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, orphan.code());
         String message = String.valueOf(orphan.getMessage());
-        assertTrue(message.contains("(id) = (5)") && message.contains("(v) = (99)"), message);
+        assertTrue(message.contains("(id)=(5)") && message.contains("(v)=(99)"), message);
         assertEquals("[[t_pkey, PRIMARY KEY]]", constraints());
         assertEquals("[[0]]", client.text("SELECT count(*) FROM information_schema.indexes WHERE index_name = 'c'"));
     }

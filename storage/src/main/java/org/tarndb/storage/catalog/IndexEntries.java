@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -406,14 +407,14 @@ public sealed class IndexEntries permits TaskEntries {
         return Arrays.copyOfRange(bytes, codec().end(bytes, entry.keyStart()), entry.keyEnd());
     }
 
-    /** Formats an index key for messages, for example {@code (name, city) = ('x', NULL)}. */
+    /** Formats an index key for messages, for example {@code (name, city)=(x, null)}. */
     public String describe(byte[] key) {
         if (isInverted) {
             return HexFormat.of().formatHex(key, 0, keyLength(key));
         }
         Object[] values = codec().decode(key);
         StringBuilder names = new StringBuilder();
-        StringBuilder literals = new StringBuilder();
+        StringBuilder texts = new StringBuilder();
         for (int i = 0; i < values.length; i++) {
             IndexColumn column = index.columns().get(i);
             append(
@@ -422,9 +423,9 @@ public sealed class IndexEntries permits TaskEntries {
                     column.expression() != null
                             ? column.expression()
                             : table.columns().get(column.ordinal()).name());
-            append(literals, i, codec().part(i).type().literal(values[i]));
+            append(texts, i, describe(codec().part(i).type(), values[i]));
         }
-        return "(" + names + ") = (" + literals + ")";
+        return "(" + names + ")=(" + texts + ")";
     }
 
     @Override
@@ -436,12 +437,16 @@ public sealed class IndexEntries permits TaskEntries {
     public static String describe(TableDef table, KeyCodec codec, byte[] key) {
         Object[] values = codec.decode(key);
         StringBuilder names = new StringBuilder();
-        StringBuilder literals = new StringBuilder();
+        StringBuilder texts = new StringBuilder();
         for (int i = 0; i < values.length; i++) {
             append(names, i, table.columns().get(codec.column(i)).name());
-            append(literals, i, codec.part(i).type().literal(values[i]));
+            append(texts, i, describe(codec.part(i).type(), values[i]));
         }
-        return "(" + names + ") = (" + literals + ")";
+        return "(" + names + ")=(" + texts + ")";
+    }
+
+    static String describe(SqlType type, @Nullable Object value) {
+        return value == null ? "null" : type.format(value, ZoneOffset.UTC);
     }
 
     private static void append(StringBuilder list, int index, String element) {

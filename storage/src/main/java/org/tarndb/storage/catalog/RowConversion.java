@@ -362,20 +362,24 @@ public final class RowConversion {
         List<RowExpression> conditions = compiled().checks;
         for (int i = 0; i < conditions.size(); i++) {
             if (Boolean.FALSE.equals(conditions.get(i).evaluate(target.layout(), row))) {
-                String name = checks.get(i).name();
-                throw new TarnException(
-                                ErrorCode.CHECK_VIOLATION,
-                                "a row of " + target.describe() + " violates check constraint \"" + name + "\"")
-                        .withSubject(target.name().constraintSubject(name));
+                throw checkError(target, checks.get(i).name());
             }
         }
+    }
+
+    /** Creates the error for a stored row that violates a new or changed check constraint. */
+    public static TarnException checkError(TableDef table, String check) {
+        return new TarnException(
+                        ErrorCode.CHECK_VIOLATION,
+                        "check constraint \"" + check + "\" of " + table.describeRelation() + " is violated by some row")
+                .withSubject(table.name().constraintSubject(check));
     }
 
     public static TarnException nullValueError(TableDef table, int ordinal) {
         String column = table.columns().get(ordinal).name();
         return new TarnException(
                         ErrorCode.NOT_NULL_VIOLATION,
-                        "column \"" + column + "\" of " + table.describe() + " contains null values")
+                        "column \"" + column + "\" of " + table.describeRelation() + " contains null values")
                 .withSubject(new TarnException.Subject(
                         table.name().schema(), table.name().name(), column, null));
     }

@@ -102,6 +102,11 @@ public sealed interface SchemaObject
         return kind().label() + " \"" + name() + "\"";
     }
 
+    /** Returns the form that PostgreSQL's messages about columns and constraints use, such as {@code relation "v"}. */
+    default String describeRelation() {
+        return "relation \"" + name().name() + "\"";
+    }
+
     /** Returns a column's 1-based number in addresses and system views. Dropping other columns does not change it. */
     default int columnNumber(int ordinal) {
         int number = ordinal + 1;

@@ -1,5 +1,7 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.codec.LargeValue;
+import java.util.StringJoiner;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -446,9 +448,25 @@ public final class TableDef implements SchemaObject {
         return entries(index).codec();
     }
 
-    /** Formats a row key for messages: {@code (id) = (7)}, or {@code number 7} for a hidden row ID. */
+    /** Formats a row key for messages: {@code (id)=(7)}, or {@code number 7} for a hidden row ID. */
     public String describeKey(byte[] rowKey) {
         return hasPrimaryKey() ? IndexEntries.describe(this, keyCodec, rowKey) : "number " + keyCodec.decode(rowKey)[0];
+    }
+
+    /** Returns the detail of an error for a row that violates a constraint. Long values are abbreviated. */
+    public String describeFailingRow(@Nullable Object[] values) {
+        StringJoiner texts = new StringJoiner(", ", "Failing row contains (", ").");
+        for (int i = 0; i < values.length; i++) {
+            ColumnDef column = columns().get(i);
+            String text = column.generation() == ColumnDef.Generation.VIRTUAL
+                    ? "virtual"
+                    : values[i] instanceof LargeValue ? "..." : IndexEntries.describe(column.type(), values[i]);
+            texts.add(
+                    text.codePointCount(0, text.length()) > 64
+                            ? text.substring(0, text.offsetByCodePoints(0, 64)) + "..."
+                            : text);
+        }
+        return texts.toString();
     }
 
     /** Returns the unique indexes that a foreign key to these columns can reference, if they are active. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * them:
  *
  * <pre>
- * table "ordres" does not exist (line 1, column 15)
+ * relation "ordres" does not exist (line 1, column 15)
  *   Hint: Did you mean "orders"?
  * </pre>
  *

@@ -92,7 +92,7 @@ public final class Casts {
         try {
             return apply(value, from, to, zone, style, false);
         } catch (TarnException e) {
-            throw e.wrap(e.code(), e.primaryMessage() + " in column \"" + column + "\"");
+            throw e.hint() != null ? e : e.withHint("Check the value for column \"" + column + "\".");
         }
     }
 

@@ -24,7 +24,7 @@ final class FloatType extends SqlType {
         if (special != null) {
             return special;
         }
-        double value = round(Numbers.parse(text, this));
+        double value = round(Numbers.parse(text, this), text);
         return value == 0 && text.trim().startsWith("-") ? -0.0 : value;
     }
 
@@ -75,14 +75,14 @@ final class FloatType extends SqlType {
     @Override
     Object convert(Object value, SqlType from, ZoneId zone) {
         return value instanceof BigDecimal number
-                ? round(number)
+                ? round(number, number)
                 : Numbers.toApproximate(Numbers.toDouble(value), this);
     }
 
-    private double round(BigDecimal number) {
+    private double round(BigDecimal number, Object source) {
         double value = single ? number.floatValue() : number.doubleValue();
         if (Double.isInfinite(value) || (value == 0 && number.signum() != 0)) {
-            throw Numbers.outOfRange(number, this);
+            throw Numbers.inputOutOfRange(source.toString(), this);
         }
         return value;
     }

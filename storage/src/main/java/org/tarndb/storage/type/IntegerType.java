@@ -1,5 +1,6 @@
 package org.tarndb.storage.type;
 
+import org.tarndb.storage.error.TarnException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
@@ -21,7 +22,12 @@ final class IntegerType extends LongType {
 
     @Override
     Object input(String text, ZoneId zone) {
-        return round(Numbers.parse(text, this));
+        BigDecimal number = Numbers.parse(text, this);
+        try {
+            return round(number);
+        } catch (TarnException e) {
+            throw Numbers.inputOutOfRange(text, this);
+        }
     }
 
     @Override

@@ -239,20 +239,24 @@ public final class JsonText {
         T read(JsonParser parser) throws IOException;
     }
 
+    private static TarnException invalid(String detail) {
+        return new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "invalid input syntax for type json").withDetail(detail);
+    }
+
     private static <T> T read(String text, ValueReader<T> reader) {
         try (JsonParser parser = FACTORY.createParser(text.toCharArray())) {
             if (parser.nextToken() == null) {
-                throw SqlType.JSON.invalidInput(text);
+                throw invalid("The input string ended unexpectedly.");
             }
             T value = reader.read(parser);
             if (parser.nextToken() != null) {
-                throw SqlType.JSON.invalidInput(text).withDetail("The input continues after the first value.");
+                throw invalid("The input continues after the first value.");
             }
             return value;
         } catch (StreamConstraintsException e) {
             throw tooDeep();
         } catch (IOException e) {
-            TarnException error = SqlType.JSON.invalidInput(text);
+            TarnException error = invalid("The input is " + Casts.quote(text) + ".");
             error.initCause(e);
             throw error;
         }

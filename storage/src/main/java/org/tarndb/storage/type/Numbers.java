@@ -89,7 +89,9 @@ public final class Numbers {
     public static double toApproximate(double value, SqlType type) {
         double narrowed = type.kind() == TypeKind.REAL ? (float) value : value;
         if (narrowed != value && (Double.isInfinite(narrowed) || narrowed == 0)) {
-            throw outOfRange(value, type);
+            throw narrowed == 0
+                    ? new TarnException(ErrorCode.NUMERIC_OUT_OF_RANGE, "value out of range: underflow")
+                    : overflow(type);
         }
         return narrowed;
     }
@@ -129,7 +131,7 @@ public final class Numbers {
         }
         String number = text.trim();
         if (number.length() > MAX_INTEGER_DIGITS + MAX_SCALE + "-.".length()) {
-            throw outOfRange(text, type);
+            throw inputOutOfRange(text, type);
         }
         if (type.kind().isApproximate() && number.contains("_")) {
             throw type.invalidInput(text);
@@ -140,7 +142,7 @@ public final class Numbers {
         try {
             return new BigDecimal(number.replace("_", ""));
         } catch (NumberFormatException e) {
-            throw outOfRange(text, type);
+            throw inputOutOfRange(text, type);
         }
     }
 
@@ -185,9 +187,34 @@ public final class Numbers {
         };
     }
 
+    /** Creates the error for a result that does not fit a numeric type. */
+    public static TarnException overflow(SqlType type) {
+        String message = type.kind().isApproximate()
+                ? "value out of range: overflow"
+                : type.kind() != TypeKind.DECIMAL
+                        ? type + " out of range"
+                        : type.precision() == SqlType.UNSPECIFIED
+                                ? "value overflows numeric format"
+                                : "numeric field overflow";
+        return new TarnException(ErrorCode.NUMERIC_OUT_OF_RANGE, message);
+    }
+
     public static TarnException outOfRange(Object value, SqlType type) {
-        return new TarnException(
-                ErrorCode.NUMERIC_OUT_OF_RANGE,
-                "value " + Casts.quote(value.toString()) + " is out of range for type " + type);
+        int digits = type.precision() - type.scale();
+        return overflow(type)
+                .withDetail(
+                        type.kind() == TypeKind.DECIMAL && type.precision() != SqlType.UNSPECIFIED
+                                ? "A field with precision " + type.precision() + ", scale " + type.scale()
+                                        + " must round to an absolute value less than "
+                                        + (digits == 0 ? "1" : "10^" + digits) + "."
+                                : "The value is " + Casts.quote(value.toString()) + ".");
+    }
+
+    static TarnException inputOutOfRange(String text, SqlType type) {
+        return type.kind() == TypeKind.DECIMAL
+                ? overflow(SqlType.NUMERIC)
+                : new TarnException(
+                        ErrorCode.NUMERIC_OUT_OF_RANGE,
+                        (type.kind().isInteger() ? "value " : "") + Casts.quote(text) + " is out of range for type " + type);
     }
 }

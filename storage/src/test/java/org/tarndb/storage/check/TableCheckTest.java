@@ -176,7 +176,7 @@ class TableCheckTest {
                 .withRows(validTable().rows().put(key(4), row(4, 10L)))
                 .withIndex(version(validTable(), 2)
                         .withEntries(version(validTable(), 2).entries().put(entry(4, 10L), IndexEntries.NO_VALUE)));
-        assertProblem("UNIQ", "duplicate key (B) = (10)", table);
+        assertProblem("UNIQ", "duplicate key (B)=(10)", table);
     }
 
     @Test

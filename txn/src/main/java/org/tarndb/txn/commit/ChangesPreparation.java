@@ -266,7 +266,7 @@ final class ChangesPreparation implements Preparation {
                 return changed != null && !Arrays.equals(key, keyOf(index, changed));
             });
             if (holder != null) {
-                throw DuplicateKeys.uniqueViolation(index.table(), index, key, holder);
+                throw DuplicateKeys.uniqueViolation(index.table(), index, key);
             }
         }
     }

@@ -215,7 +215,7 @@ final class RowChangeApplier {
                     holder = DuplicateKeys.findDuplicate(written, index, added.key, added.rowKey);
                 }
                 if (holder != null) {
-                    throw DuplicateKeys.uniqueViolation(table, index, added.key, holder);
+                    throw DuplicateKeys.uniqueViolation(table, index, added.key);
                 }
             }
             return version.withEntries(entries).withWrittenKeys(written);

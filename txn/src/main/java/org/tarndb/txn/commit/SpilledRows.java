@@ -272,7 +272,7 @@ final class SpilledRows {
         if (key != null && index.mustBeUnique(key)) {
             byte[] holder = DuplicateKeys.findDuplicate(entries, index, key, other.key());
             if (holder != null && changes.get(holder) != null) {
-                throw DuplicateKeys.uniqueViolation(index.table(), index, key, other.key());
+                throw DuplicateKeys.uniqueViolation(index.table(), index, key);
             }
         }
     }
@@ -298,7 +298,7 @@ final class SpilledRows {
                         ? index.rowKey(previous)
                         : findRemainingHolder(key);
                 if (holder != null) {
-                    throw DuplicateKeys.uniqueViolation(index.table(), index, key, holder);
+                    throw DuplicateKeys.uniqueViolation(index.table(), index, key);
                 }
                 previous = entry;
             }

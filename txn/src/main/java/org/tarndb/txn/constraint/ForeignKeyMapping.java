@@ -1,5 +1,6 @@
 package org.tarndb.txn.constraint;
 
+import org.tarndb.storage.catalog.RowConversion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -185,14 +186,14 @@ final class ForeignKeyMapping {
         return referencedCodec.part(part).type();
     }
 
-    /** Formats a key with the referenced column names, such as {@code (id) = (7)}. */
+    /** Formats a key with the referenced column names, such as {@code (id)=(7)}. */
     private String describe(byte[] referencedKey) {
         return referencedIndex == null
                 ? referenced.describeKey(referencedKey)
                 : referencedIndex.describe(referencedKey);
     }
 
-    /** Formats a key with the referencing column names, such as {@code (customer_id) = (7)}. */
+    /** Formats a key with the referencing column names, such as {@code (customer_id)=(7)}. */
     private String describeReferencing(byte[] referencedKey) {
         return referencingCodec.describe(referencedKey);
     }
@@ -205,28 +206,31 @@ final class ForeignKeyMapping {
                 .withSubject(referencing.name().constraintSubject(key.name()));
     }
 
-    TarnException missingKeyError(byte[] referencedKey, FoundRow row) {
+    TarnException missingKeyError(byte[] referencedKey) {
         return insertError()
-                .withDetail("Key " + describeReferencing(referencedKey) + " of row "
-                        + referencing.describeKey(row.key()) + " is not present in table \""
+                .withDetail("Key " + describeReferencing(referencedKey) + " is not present in table \""
                         + referenced.name() + "\".");
     }
 
-    TarnException stillReferencedError(byte[] referencedKey, FoundRow row, boolean restrict) {
+    /** Creates the error for a stored row that a new foreign key rejects. */
+    TarnException missingKeyError(byte[] referencedKey, FoundRow row) {
+        return RowConversion.inRow(missingKeyError(referencedKey), referencing, row.key());
+    }
+
+    TarnException stillReferencedError(byte[] referencedKey, boolean restrict) {
         return new TarnException(
                         restrict ? ErrorCode.RESTRICT_VIOLATION : ErrorCode.FOREIGN_KEY_VIOLATION,
                         "update or delete on table \"" + referenced.name() + "\" violates "
                                 + (restrict ? "RESTRICT setting of " : "") + "foreign key constraint \""
                                 + key.name() + "\" on table \"" + referencing.name() + "\"")
                 .withSubject(referencing.name().constraintSubject(key.name()))
-                .withDetail("Key " + describe(referencedKey) + " is still referenced from row "
-                        + referencing.describeKey(row.key()) + " of table \"" + referencing.name() + "\".");
+                .withDetail("Key " + describe(referencedKey) + (restrict ? " is" : " is still") + " referenced from table \"" + referencing.name() + "\".");
     }
 
     TarnException notNullError(ColumnDef column, byte[] rowKey) {
         return new TarnException(
                         ErrorCode.NOT_NULL_VIOLATION,
-                        "null value in column \"" + column.name() + "\" of table \"" + referencing.name()
+                        "null value in column \"" + column.name() + "\" of relation \"" + referencing.name()
                                 + "\" violates not-null constraint")
                 .withDetail("Foreign key \"" + key.name() + "\" would set the column to NULL in row "
                         + referencing.describeKey(rowKey) + ".");

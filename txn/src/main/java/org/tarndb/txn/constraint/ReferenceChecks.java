@@ -57,7 +57,7 @@ final class ReferenceChecks {
                 return; // The statement has since removed the reference.
             }
             if (!isConfirmed) {
-                throw mapping.missingKeyError(referencedKey, referencingRow);
+                throw mapping.missingKeyError(referencedKey);
             }
             statement.awaitConfirmed(tip);
         }
@@ -77,7 +77,7 @@ final class ReferenceChecks {
                 FoundRow referencingRow = findOwnReference(mapping, referencedKey);
                 if (referencingRow != null) {
                     throw visible == null
-                            ? mapping.missingKeyError(referencedKey, referencingRow)
+                            ? mapping.missingKeyError(referencedKey)
                             : RunningStatement.concurrentUpdate(rows.table(), visible.key());
                 }
             }
@@ -182,7 +182,7 @@ final class ReferenceChecks {
             } else if (own == null && !Arrays.equals(waitedFor, found.key())) {
                 waitedFor = lockRow(rows, found.key());
             } else {
-                throw mapping.stillReferencedError(referencedKey, found, restrict);
+                throw mapping.stillReferencedError(referencedKey, restrict);
             }
         }
     }

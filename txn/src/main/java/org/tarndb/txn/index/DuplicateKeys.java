@@ -25,23 +25,21 @@ public final class DuplicateKeys {
         return null;
     }
 
-    /** Creates the error for a write that duplicates the unique key of the row {@code holder}. */
-    public static TarnException uniqueViolation(TableDef table, IndexEntries index, byte[] key, byte[] holder) {
-        return new TarnException(
-                        ErrorCode.UNIQUE_VIOLATION,
-                        "duplicate key value violates unique " + (index.index().constraint() ? "constraint" : "index")
-                                + " \"" + index.index().name() + "\"")
-                .withSubject(table.name().constraintSubject(index.index().name()))
-                .withDetail("Key " + index.describe(key) + " already exists in row " + table.describeKey(holder)
-                        + " of table \"" + table.name() + "\".");
+    /** Creates the error for a write that duplicates the key of a unique index. */
+    public static TarnException uniqueViolation(TableDef table, IndexEntries index, byte[] key) {
+        return violation(table, index.index().name(), index.describe(key));
     }
 
     /** Creates the error for a write that duplicates a primary key. */
     public static TarnException primaryKeyViolation(TableDef table, byte[] rowKey) {
+        return violation(table, table.primaryKeyName(), table.describeKey(rowKey));
+    }
+
+    private static TarnException violation(TableDef table, String constraint, String key) {
         return new TarnException(
                         ErrorCode.UNIQUE_VIOLATION,
-                        "duplicate key value violates unique constraint \"" + table.primaryKeyName() + "\"")
-                .withSubject(table.name().constraintSubject(table.primaryKeyName()))
-                .withDetail("Key " + table.describeKey(rowKey) + " already exists in table \"" + table.name() + "\".");
+                        "duplicate key value violates unique constraint \"" + constraint + "\"")
+                .withSubject(table.name().constraintSubject(constraint))
+                .withDetail("Key " + key + " already exists.");
     }
 }

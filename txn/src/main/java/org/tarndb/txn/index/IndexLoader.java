@@ -410,9 +410,8 @@ public final class IndexLoader implements AutoCloseable {
 
     /** Creates the error for a duplicate found while creating a unique index. */
     public static TarnException duplicateError(TableDef table, IndexEntries index, byte[] entry, byte[] other) {
-        String kind = index.index().constraint() ? "constraint" : "index";
-        return new TarnException(ErrorCode.UNIQUE_VIOLATION, "could not create unique " + kind + " \"" + index + "\"")
-                .withDetail("Key " + index.describe(entry) + " is duplicated in rows "
+        return new TarnException(ErrorCode.UNIQUE_VIOLATION, "could not create unique index \"" + index + "\"")
+                .withDetail("Key " + index.describe(entry) + " is duplicated. It occurs in rows "
                         + table.describeKey(index.rowKey(entry)) + " and " + table.describeKey(index.rowKey(other))
                         + " of table \"" + table.name() + "\".");
     }

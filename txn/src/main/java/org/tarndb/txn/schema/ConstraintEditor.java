@@ -84,7 +84,7 @@ public final class ConstraintEditor {
         RowCursor rows = view.scan(KeyRange.all(), false);
         while (rows.next()) {
             statement.throwIfCancelled();
-            condition.check(rows.key(), view.largeValues().attach(table, rows.row(), condition::reads));
+            condition.checkStored(table, rows.key(), view.largeValues().attach(table, rows.row(), condition::reads));
         }
     }
 
@@ -274,7 +274,7 @@ public final class ConstraintEditor {
         if (index == null && !table.hasConstraint(name)) {
             throw new TarnException(
                     ErrorCode.UNDEFINED_OBJECT,
-                    "constraint \"" + name + "\" of table \"" + table.name() + "\" does not exist");
+                    "constraint \"" + name + "\" of " + table.describeRelation() + " does not exist");
         }
         if (index == null ? table.primaryKeyName().equals(name) : index.unique()) {
             schema.reserveName(new ObjectName(qualified.schema(), newName));
@@ -310,7 +310,7 @@ public final class ConstraintEditor {
         if (!isFree.test(statement.catalog(isFree))) {
             throw new TarnException(
                     ErrorCode.DUPLICATE_OBJECT,
-                    "constraint \"" + name + "\" of " + table.describe() + " already exists");
+                    "constraint \"" + name + "\" for " + table.describeRelation() + " already exists");
         }
     }
 

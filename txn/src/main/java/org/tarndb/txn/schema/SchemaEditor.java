@@ -226,11 +226,10 @@ public final class SchemaEditor {
     public void reserveName(ObjectName name) {
         if (!tryReserveName(name)) {
             SchemaObject existing = statement.catalog().object(name);
+            boolean relation = existing == null || existing.kind().isRelation();
             throw new TarnException(
-                    existing != null && !existing.kind().isRelation()
-                            ? ErrorCode.DUPLICATE_OBJECT
-                            : ErrorCode.DUPLICATE_TABLE,
-                    (existing == null ? "index \"" + name + "\"" : existing.describe()) + " already exists");
+                    relation ? ErrorCode.DUPLICATE_TABLE : ErrorCode.DUPLICATE_OBJECT,
+                    (relation ? "relation" : "type") + " \"" + name.name() + "\" already exists");
         }
     }
 
@@ -260,7 +259,7 @@ public final class SchemaEditor {
             reserveName(object.name());
         } else if (lockSignature(routine) != null) {
             throw new TarnException(
-                    ErrorCode.DUPLICATE_FUNCTION, routine.describe() + " already exists with same argument types");
+                    ErrorCode.DUPLICATE_FUNCTION, "function \"" + routine.name().name() + "\" already exists with same argument types");
         }
     }
 

@@ -54,7 +54,7 @@ final class TableRewriter {
         if (cursor().next()) {
             throw new TarnException(
                             ErrorCode.NOT_NULL_VIOLATION,
-                            "column \"" + column.name() + "\" of table \"" + table.name() + "\" contains null values")
+                            "column \"" + column.name() + "\" of " + table.describeRelation() + " contains null values")
                     .withHint("A NOT NULL column added to a table with rows needs a DEFAULT.");
         }
     }
@@ -100,7 +100,7 @@ final class TableRewriter {
             SchemaEditor schema = new SchemaEditor(statement);
             check = checked.checks().isEmpty()
                     ? check
-                    : (key, row) -> schema.runAsOwner(after, () -> conditions.check(key, row));
+                    : (key, row) -> schema.runAsOwner(after, () -> conditions.checkStored(after, key, row));
         }
         for (int i = 1; rows.next(); i++) {
             byte[] row = convert(converter, rows.key(), values.attach(table, rows.row(), ordinal -> true));

@@ -644,6 +644,6 @@ final class AlterTableExecutor {
     }
 
     private static String describe(SchemaObject relation, String column) {
-        return "column \"" + column + "\" of " + relation.describe();
+        return "column \"" + column + "\" of " + relation.describeRelation();
     }
 }

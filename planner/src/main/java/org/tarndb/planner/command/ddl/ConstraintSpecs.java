@@ -150,12 +150,12 @@ final class ConstraintSpecs {
         }
     }
 
-    static void requireDistinct(List<Identifier> columns, String clause) {
+    static void requireDistinct(List<Identifier> columns, @Nullable String clause) {
         Set<String> seen = new HashSet<>();
         for (Identifier column : columns) {
             if (!seen.add(column.text())) {
                 throw errorAt(
-                        column, ErrorCode.DUPLICATE_COLUMN, "column \"" + column + "\" appears twice in " + clause);
+                        column, ErrorCode.DUPLICATE_COLUMN, "column \"" + column + "\" " + (clause == null ? "specified more than once" : "appears twice in " + clause));
             }
         }
     }

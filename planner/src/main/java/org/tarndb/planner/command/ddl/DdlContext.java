@@ -164,7 +164,12 @@ public record DdlContext(SessionControl session, StatementScope scope) {
 
     /** Reports that IF EXISTS found no object. */
     void skipMissing(ObjectType type, String name) {
-        skip(type.toString().toLowerCase(Locale.ROOT) + " \"" + name + "\" does not exist");
+        skip(missing(type, name));
+    }
+
+    /** Returns the message of DROP for a missing object. */
+    static String missing(ObjectType type, String name) {
+        return type.toString().toLowerCase(Locale.ROOT).replace('_', ' ') + " \"" + name + "\" does not exist";
     }
 
     private void skip(String reason) {

@@ -79,7 +79,12 @@ public final class ObjectCommands {
                                 "cannot drop type " + name + " because " + found.describe() + " requires it")
                         .withHint("You can drop " + found.describe() + " instead.");
             }
-            SchemaObject object = ddl.lock(name, node.type(), node.ifExists());
+            SchemaObject object;
+            try {
+                object = ddl.lock(name, node.type(), node.ifExists());
+            } catch (TarnException e) {
+                throw e.code() == ErrorCode.UNDEFINED_TABLE ? e.wrap(e.code(), DdlContext.missing(node.type(), name.last().text())) : e;
+            }
             if (node.type() == ObjectType.FUNCTION && object instanceof RoutineDef routine && routine.isAggregate()) {
                 throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is an aggregate function")
                         .withHint("Use DROP AGGREGATE.");
@@ -279,6 +284,6 @@ public final class ObjectCommands {
         throw errorAt(
                 member,
                 ErrorCode.UNDEFINED_OBJECT,
-                "constraint \"" + member + "\" of " + relation.describe() + " does not exist");
+                "constraint \"" + member + "\" of " + relation.describeRelation() + " does not exist");
     }
 }

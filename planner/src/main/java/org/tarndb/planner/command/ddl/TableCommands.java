@@ -74,7 +74,7 @@ public final class TableCommands {
         constraints.addAll(node.constraints());
         TableConstraint.PrimaryKey key = primaryKey(name, constraints);
         ConstraintSpecs.requireDistinct(
-                nodes.stream().map(ColumnDefinition::name).toList(), "table definition");
+                nodes.stream().map(ColumnDefinition::name).toList(), null);
         ColumnDefinitions definitions = new ColumnDefinitions(ddl, name);
         List<ColumnDef> columns = nodes.stream()
                 .map(column -> definitions.define(
@@ -194,7 +194,7 @@ public final class TableCommands {
                             null)
                     .withDomain(result.domain()));
         }
-        ConstraintSpecs.requireDistinct(names, "table definition");
+        ConstraintSpecs.requireDistinct(names, null);
         return columns;
     }
 

@@ -139,7 +139,7 @@ public final class RowAssembler {
         long bytes = 0;
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null && !columns[i].nullable()) {
-                throw notNullError(table, i);
+                throw notNullError(table, i, values);
             }
             bytes += values[i] instanceof String text
                     ? text.length()
@@ -154,12 +154,13 @@ public final class RowAssembler {
         return table.layout().encode(values);
     }
 
-    public static TarnException notNullError(TableDef table, int ordinal) {
+    public static TarnException notNullError(TableDef table, int ordinal, @Nullable Object[] values) {
         String name = table.columns().get(ordinal).name();
         return new TarnException(
                         ErrorCode.NOT_NULL_VIOLATION,
-                        "null value in column \"" + name + "\" of table \"" + table.name()
+                        "null value in column \"" + name + "\" of relation \"" + table.name().name()
                                 + "\" violates not-null constraint")
-                .withSubject(table.name().columnSubject(name));
+                .withSubject(table.name().columnSubject(name))
+.withDetail(table.describeFailingRow(values));
     }
 }

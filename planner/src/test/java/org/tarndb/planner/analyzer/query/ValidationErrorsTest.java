@@ -69,7 +69,7 @@ class ValidationErrorsTest {
                 column.getMessage());
         TarnException table = assertThrows(TarnException.class, () -> tarn.plan("SELECT * FROM natoin"));
         assertEquals(
-                "table \"natoin\" does not exist (line 1, column 15)\n  Hint: Did you mean \"nation\"?",
+                "relation \"natoin\" does not exist (line 1, column 15)\n  Hint: Did you mean \"nation\"?",
                 table.getMessage());
     }
 
