@@ -287,7 +287,7 @@ class OnlineConstraintsTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "UNIQUE; INSERT INTO t VALUES (50, 3); 23505; constraint \"c\", table \"t\", (id)=(50), (id)=(13), (v)=(3)",
+                "UNIQUE; INSERT INTO t VALUES (50, 3); 23505; index \"c\", table \"t\", (id)=(50), (id)=(13), (v)=(3)",
                 "FOREIGN_KEY; INSERT INTO t VALUES (50, 77); 23503; foreign key constraint \"c\", table \"t\","
                         + " (id)=(50), (v)=(77), table \"p\"",
             })

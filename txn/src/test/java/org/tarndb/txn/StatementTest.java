@@ -137,7 +137,7 @@ class StatementTest {
         TarnException e = assertFails(ErrorCode.UNIQUE_VIOLATION, () -> updateAll(transaction, a -> a, b -> 7));
         String message = e.getMessage();
         assertNotNull(message);
-        assertTrue(message.contains("index \"I\"") && message.contains("(B)=(7)"), message);
+        assertTrue(message.contains("constraint \"I\"") && message.contains("(B)=(7)"), message);
         assertFalse(transaction.hasChanges());
         transaction.rollback();
     }

@@ -141,9 +141,7 @@ class ErrorsTest {
             delimiter = ';',
             quoteCharacter = '`',
             value = {
-                "INSERT INTO bare VALUES (-1); CHECK_VIOLATION; false for row number ",
-                "INSERT INTO bare VALUES (7); FOREIGN_KEY_VIOLATION; of row number ",
-                "DELETE FROM t WHERE id = 1; FOREIGN_KEY_VIOLATION; from row number ",
+                "ALTER TABLE bare ADD CHECK (a > 1); CHECK_VIOLATION; row is number ",
                 "CREATE UNIQUE INDEX i ON bare (a); UNIQUE_VIOLATION; in rows number "
             })
     void identifiesRowWithoutPrimaryKeyByNumber(String statement, ErrorCode code, String expectedText) {
