@@ -36,15 +36,15 @@ TABLE names;
 CREATE DOMAIN positive AS int CHECK (VALUE > 0);
 SELECT (r).f1::positive FROM (SELECT ROW(1::positive) AS r UNION ALL SELECT ROW(-1)) s;
 --> ERROR 23514
-SELECT (CASE WHEN false THEN ROW(1::positive) ELSE ROW(-1) END).f1::positive;
+SELECT (r).f1::positive FROM (SELECT CASE WHEN false THEN ROW(1::positive) ELSE ROW(-1) END AS r) s;
 --> ERROR 23514
-SELECT (CASE WHEN true THEN ROW(-1) ELSE ROW(1::positive) END).f1::positive;
+SELECT (r).f1::positive FROM (SELECT CASE WHEN true THEN ROW(-1) ELSE ROW(1::positive) END AS r) s;
 --> ERROR 23514
-SELECT ((ARRAY[ROW(1::positive), ROW(-1)])[2]).f1::positive;
+SELECT (r).f1::positive FROM (SELECT (ARRAY[ROW(1::positive), ROW(-1)])[2] AS r) s;
 --> ERROR 23514
-SELECT ((ARRAY[ROW(1::positive)] || ROW(-1))[2]).f1::positive;
+SELECT (r).f1::positive FROM (SELECT (ARRAY[ROW(1::positive)] || ROW(-1))[2] AS r) s;
 --> ERROR 23514
-SELECT (lag(ROW(1::positive), 1, ROW(-1)) OVER ()).f1::positive;
+SELECT (r).f1::positive FROM (SELECT lag(ROW(1::positive), 1, ROW(-1)) OVER () AS r) s;
 --> ERROR 23514
 WITH RECURSIVE s (r, n) AS (SELECT ROW(1::positive), 1 UNION ALL SELECT ROW(-1), 2 FROM s WHERE n = 1)
 SELECT (r).f1::positive FROM s;

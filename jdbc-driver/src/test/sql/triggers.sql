@@ -358,3 +358,14 @@ SELECT calls();
 --> cascaded:false later:true
 DROP OWNED BY trigger_guest;
 DROP USER trigger_guest;
+
+-- A trigger may change a row that its statement has already deleted, but not one that it has yet to reach.
+CREATE TABLE node (id int PRIMARY KEY, parent int, lost int DEFAULT 0);
+CREATE FUNCTION lose_child() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN UPDATE node SET lost = lost + 1 WHERE id = old.parent; RETURN old; END $$;
+CREATE TRIGGER lose_child BEFORE DELETE ON node FOR EACH ROW EXECUTE FUNCTION lose_child();
+INSERT INTO node VALUES (1, NULL), (2, 1), (3, 4), (4, NULL);
+--> COUNT 4
+DELETE FROM node WHERE id <= 2;
+--> COUNT 2
+DELETE FROM node;
+--> ERROR 27000

@@ -118,7 +118,15 @@ tableFactor
     ;
 
 tableCall
-    : (tableValue | functionName (LPAREN (argument (COMMA argument)*)? RPAREN | subquery)) (WITH ORDINALITY)?
+    : (tableValue | ROWS FROM LPAREN rowsItem (COMMA rowsItem)* RPAREN | rowsCall) (WITH ORDINALITY)?
+    ;
+
+rowsItem
+    : rowsCall columnDefinitions?
+    ;
+
+rowsCall
+    : functionName (LPAREN (argument (COMMA argument)*)? RPAREN | subquery)
     ;
 
 // The expressions that count as function calls in FROM.

@@ -65,7 +65,7 @@ final class UnsupportedFeatures {
             new Feature("LANGUAGE \\S+ WINDOW", "a stored window function"),
             new Feature("AS EXECUTE", "CREATE TABLE AS EXECUTE"),
             new Feature("RETURNING WITH", "RETURNING WITH"),
-            new Feature("ROWS FROM \\(", "ROWS FROM"),
+            new Feature("ROWS FROM \\( .*", "this item of ROWS FROM"),
             new Feature("IS (?:NOT )?DOCUMENT( \\S+)?", "IS DOCUMENT"),
             new Feature("(XML[A-Z]+) \\( .*", "$1"),
             new Feature("(FOR READ ONLY|AND (?:NO )?CHAIN)", "$1"),

@@ -1,5 +1,8 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.grammar.TarnParser.RowsItemContext;
+import org.tarndb.parser.grammar.TarnParser.RowsCallContext;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -89,38 +92,62 @@ final class TableReferenceBuilder {
 
     private TableReference call(TableFactorContext factor) {
         TableCallContext context = factor.tableCall();
-        if (context.tableValue() != null && factor.columnDefinitions() != null) {
+        List<RowsItemContext> items = context.rowsItem();
+        RowsCallContext call =
+                items.size() == 1 && items.get(0).columnDefinitions() == null ? items.get(0).rowsCall() : context.rowsCall();
+        boolean lateral = factor.LATERAL() != null;
+        boolean ordinality = context.ORDINALITY() != null;
+        TableAlias alias = alias(factor.tableAlias());
+        Position position = builders.source.position(factor);
+        if (call != null) {
+            return call(call, factor.columnDefinitions(), lateral, ordinality, alias, position);
+        }
+        if (factor.columnDefinitions() != null) {
             throw ParseException.of(
                     "42601",
                     builders.source.position(factor.columnDefinitions()),
-                    "a column definition list is only allowed for functions returning \"record\"");
+                    "a column definition list is only allowed for a single function returning \"record\"");
         }
-        QualifiedName name = context.tableValue() != null
-                ? QualifiedName.of(new Identifier("", true, builders.source.position(context)))
-                : builders.names.called(context.functionName());
-        List<Expression> arguments = context.tableValue() != null
-                ? List.of(context.tableValue().getChild(0).accept(builders.primaries))
-                : context.subquery() == null
-                        ? builders.calls.arguments(context.argument())
-                        : List.of(builders.primaries.visitSubquery(context.subquery()));
-        TableAlias alias = alias(factor.tableAlias());
-        List<TypeName> types = List.of();
-        ColumnDefinitionsContext columns = factor.columnDefinitions();
-        if (columns != null) {
-            alias = new TableAlias(
-                    columns.alias == null ? name.last() : builders.names.identifier(columns.alias),
-                    builders.names.identifiers(columns.names),
-                    builders.source.position(columns));
-            types = columns.typeName().stream().map(builders.types::type).toList();
-        }
+        List<TableFunction> calls = items.stream()
+                .map(item -> call(item.rowsCall(), item.columnDefinitions(), false, false, null, builders.source.position(item)))
+                .toList();
         return new TableFunction(
-                factor.LATERAL() != null,
-                name,
-                arguments,
-                context.ORDINALITY() != null,
+                lateral,
+                calls.isEmpty()
+                        ? QualifiedName.of(new Identifier("", true, builders.source.position(context)))
+                        : calls.get(0).name(),
+                calls.isEmpty() ? List.of(context.tableValue().getChild(0).accept(builders.primaries)) : List.of(),
+                calls,
+                ordinality,
                 alias,
-                types,
-                builders.source.position(factor));
+                List.of(),
+                position);
+    }
+
+    private TableFunction call(
+            RowsCallContext context,
+            @Nullable ColumnDefinitionsContext columns,
+            boolean lateral,
+            boolean ordinality,
+            @Nullable TableAlias alias,
+            Position position) {
+        QualifiedName name = builders.names.called(context.functionName());
+        return new TableFunction(
+                lateral,
+                name,
+                context.subquery() == null
+                        ? builders.calls.arguments(context.argument())
+                        : List.of(builders.primaries.visitSubquery(context.subquery())),
+                List.of(),
+                ordinality,
+                columns == null
+                        ? alias
+                        : new TableAlias(
+                                columns.alias == null ? name.last() : builders.names.identifier(columns.alias),
+                                builders.names.identifiers(columns.names),
+                                builders.source.position(columns)),
+                columns == null ? List.of() : columns.typeName().stream().map(builders.types::type).toList(),
+                position);
     }
 
     private @Nullable AsOf timePoint(@Nullable TimePointContext context) {

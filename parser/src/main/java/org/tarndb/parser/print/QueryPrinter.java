@@ -234,26 +234,34 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
     public SqlBuffer visitTableFunction(TableFunction node) {
         out.addIf(node.lateral(), "LATERAL ");
         Expression value = node.expression();
-        if (value == null) {
-            out.function(node.name())
-                    .add("(")
-                    .list(node.arguments(), out::expression)
-                    .add(")");
-        } else {
+        if (value != null) {
             out.expression(value);
+        } else if (node.rowsFrom().isEmpty()) {
+            call(node);
+        } else {
+            out.add("ROWS FROM (")
+                    .list(node.rowsFrom(), item -> {
+                        call(item);
+                        columnDefinitions(item, false);
+                    })
+                    .add(")");
         }
         out.addIf(node.withOrdinality(), " WITH ORDINALITY");
+        return node.columnTypes().isEmpty() ? alias(node.alias()) : columnDefinitions(node, true);
+    }
+
+    private void call(TableFunction node) {
+        out.function(node.name()).add("(").list(node.arguments(), out::expression).add(")");
+    }
+
+    private SqlBuffer columnDefinitions(TableFunction node, boolean named) {
         TableAlias alias = node.alias();
-        if (alias == null || node.columnTypes().isEmpty()) {
-            return alias(alias);
+        if (alias == null) {
+            return out;
         }
         Iterator<TypeName> types = node.columnTypes().iterator();
-        return out.add(" AS ")
-                .name(alias.name())
-                .clause(
-                        " (",
-                        alias.columns(),
-                        column -> out.name(column).add(" ").type(types.next()))
+        return (named ? out.add(" AS ").name(alias.name()) : out.add(" AS"))
+                .clause(" (", alias.columns(), column -> out.name(column).add(" ").type(types.next()))
                 .add(")");
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.planner.expr.RowField;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -344,10 +345,66 @@ public final class Coercer {
     }
 
     /** Converts the alternatives of a construct, such as CASE or UNION, to their common type. */
-    public List<Expr> unify(String construct, List<Expr> exprs) {
-        SqlType type = Coercions.commonType(construct, Exprs.types(exprs));
+    public List<Expr> unify(String construct, List<Expr> alternatives) {
+        List<Expr> exprs = typeNullFields(alternatives);
+        List<SqlType> types = Exprs.types(exprs);
+        if (exprs.stream().allMatch(expr -> isUnknown(expr) || isRecord(expr.type())) && Coercions.findCommonType(types) == null) {
+            throw differentRows();
+        }
+        SqlType type = Coercions.commonType(construct, types);
         exprs.forEach(expr -> requireSameFields(expr.type(), type));
         return exprs.stream().map(expr -> coerce(expr, type)).toList();
+    }
+
+    /** Returns whether a type is a row type without a name. */
+    static boolean isRecord(SqlType type) {
+        return type.kind() == TypeKind.ROW && type.isPseudoType();
+    }
+
+    /** Gives each NULL in a row constructor the type that another alternative has in that field. */
+    private static List<Expr> typeNullFields(List<Expr> alternatives) {
+        List<Expr> result = new ArrayList<>(alternatives);
+        List<Integer> rows = IntStream.range(0, result.size())
+                .filter(i -> isRecord(result.get(i).type()))
+                .boxed()
+                .toList();
+        List<List<Expr>> fields = rows.stream()
+                .<List<Expr>>map(i -> new ArrayList<>(RowField.all(result.get(i))))
+                .toList();
+        if (fields.stream().map(List::size).distinct().count() != 1) {
+            return alternatives;
+        }
+        for (int i = 0; i < fields.get(0).size(); i++) {
+            int field = i;
+            List<Expr> values = typeNullFields(fields.stream().map(row -> row.get(field)).toList());
+            SqlType type = values.stream()
+                    .filter(value -> !isNull(value))
+                    .findFirst()
+                    .orElse(values.get(0))
+                    .type();
+            for (int row = 0; row < rows.size(); row++) {
+                fields.get(row).set(i, isNull(values.get(row)) ? Literal.ofNull(type) : values.get(row));
+            }
+        }
+        for (int row = 0; row < rows.size(); row++) {
+            List<Expr> values = fields.get(row);
+            if (result.get(rows.get(row)) instanceof RowValue old && !old.children().equals(values)) {
+                List<SqlType.Field> types = IntStream.range(0, values.size())
+                        .mapToObj(i -> new SqlType.Field(old.type().fields().get(i).name(), values.get(i).type()))
+                        .toList();
+                result.set(rows.get(row), new RowValue(values, SqlType.row(types)));
+            }
+        }
+        return result;
+    }
+
+    private static boolean isNull(Expr expr) {
+        return expr instanceof Literal literal && literal.value() == null;
+    }
+
+    private static TarnException differentRows() {
+        return new TarnException(
+                ErrorCode.FEATURE_NOT_SUPPORTED, "combining rows with different field names or types is not supported");
     }
 
     /** Rejects a conversion that visibly changes a row. In PostgreSQL, each row keeps its own field names and types. */
@@ -359,10 +416,7 @@ public final class Coercer {
             SqlType.Field source = from.baseType().fields().get(i);
             SqlType.Field target = to.baseType().fields().get(i);
             if (!source.name().equals(target.name()) || textFormat(source.type()) != textFormat(target.type())) {
-                throw new TarnException(
-                                ErrorCode.FEATURE_NOT_SUPPORTED,
-                                "combining rows with different field names or types is not supported")
-                        .withDetail("Field \"" + source.name() + "\" of type " + source.type()
+                throw differentRows().withDetail("Field \"" + source.name() + "\" of type " + source.type()
                                 + " corresponds to field \"" + target.name() + "\" of type " + target.type() + ".");
             }
             requireSameFields(source.type(), target.type());

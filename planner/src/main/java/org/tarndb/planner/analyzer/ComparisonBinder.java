@@ -81,12 +81,32 @@ final class ComparisonBinder {
 
     private Call apply(String operator, Expr left, Expr right) {
         Call result = context.call(operator, List.of(left, right));
+        requireSimilar(left.type(), right.type());
         if (result.type().kind() != TypeKind.BOOLEAN) {
             throw new TarnException(
                     ErrorCode.WRONG_OBJECT_TYPE,
                     "operator " + operator + " must return type boolean, not type " + result.type());
         }
         return result;
+    }
+
+    /** Rejects row values whose fields differ in type. Only the fields of two row constructors are converted. */
+    private static void requireSimilar(SqlType left, SqlType right) {
+        if (left.kind() != TypeKind.ROW || right.kind() != TypeKind.ROW) {
+            return;
+        }
+        for (int i = 0; i < Math.min(left.fields().size(), right.fields().size()); i++) {
+            SqlType a = left.fields().get(i).type();
+            SqlType b = right.fields().get(i).type();
+            boolean maybeUntyped = a.equals(SqlType.TEXT) || b.equals(SqlType.TEXT);
+if (a.baseType().kind() != b.baseType().kind() && !maybeUntyped) {
+                throw new TarnException(
+                        ErrorCode.DATATYPE_MISMATCH,
+                        "cannot compare dissimilar column types " + a.unconstrained() + " and " + b.unconstrained()
+                                + " at record column " + (i + 1));
+            }
+            requireSimilar(a, b);
+        }
     }
 
     private List<Call> pairwise(String operator, List<Expr> left, List<Expr> right) {
@@ -172,7 +192,12 @@ final class ComparisonBinder {
                 all.stream().filter(value -> !Coercer.isUnknown(value)).toList();
         Exprs.types(typed).stream()
                 .distinct()
-                .forEach(type -> context.overload("=", List.of(typed.get(0).type(), type)));
+                .forEach(type -> {
+context.overload("=", List.of(typed.get(0).type(), type));
+if (!(node.operand() instanceof RowConstructor)) {
+requireSimilar(typed.get(0).type(), type);
+}
+});
         if (typed.size() < all.size()) {
             SqlType common = Coercions.commonType("IN", Exprs.types(all));
             all.replaceAll(value -> context.coercer().resolveLike(value, common));

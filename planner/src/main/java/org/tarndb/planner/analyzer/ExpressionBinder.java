@@ -1,5 +1,9 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.parser.ast.expression.ScalarSubquery;
+import org.tarndb.parser.ast.expression.Subscript;
+import org.tarndb.parser.ast.expression.CaseExpression;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -154,6 +158,14 @@ public final class ExpressionBinder {
         if (row.type().kind() != TypeKind.ROW) {
             throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "cannot select a field from type " + row.type());
         }
+        if (Coercer.isRecord(row.type()) && hidesFields(node.operand(), row)) {
+            throw node.field() == null
+                    ? errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "record type has not been registered")
+                    : errorAt(
+                            node,
+                            ErrorCode.UNDEFINED_COLUMN,
+                            "could not identify column \"" + node.field() + "\" in record data type");
+        }
         if (node.field() == null) {
             requireExpandable(row, node);
         }
@@ -176,6 +188,20 @@ public final class ExpressionBinder {
             context.references().addFields(node, row.type(), fields);
         }
         return fields;
+    }
+
+    /** Returns whether an expression only passes a record on, so that PostgreSQL does not know its fields. */
+    private boolean hidesFields(Expression node, Expr row) {
+        if (node instanceof FunctionCall call) {
+            return kindOf(call) == CallKind.AGGREGATE
+                    || call.over() != null
+                    || context.functionName(call).equals("unnest")
+                    || Exprs.children(row).stream().anyMatch(argument -> argument.type().baseType().equals(row.type()));
+        }
+        return node instanceof CaseExpression
+                || node instanceof Subscript
+                || node instanceof ScalarSubquery
+                || node instanceof FieldSelection;
     }
 
     /** Replaces each {@code *} in a row of VALUES with the fields that it stands for. */

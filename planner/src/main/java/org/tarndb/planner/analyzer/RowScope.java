@@ -428,7 +428,8 @@ public final class RowScope implements Scope {
         SqlType type = relation.rowType.get();
         if (type == null
                 && relation.source instanceof TableFunction function
-                && function.columnTypes().isEmpty()
+                && function.rowsFrom().isEmpty()
+&& function.columnTypes().isEmpty()
                 && relation.columns.size() == 1) {
             return relation.columns.get(0).expr();
         }

@@ -164,12 +164,12 @@ public final class SqlLanguage implements RoutineLanguage {
             }
         }
 
-        /** Rejects a record that differs from the column definition list. Only separate columns are converted. */
+        /** Rejects a record that differs from the output parameters or column definitions. Only separate columns are converted. */
         private void requireSameFields(SqlType actual) {
             SqlType expected = routine.result().type();
             if (actual.kind() != TypeKind.ROW
                     || routine.definition().result().pseudo() != PseudoType.RECORD
-                    || !routine.definition().outputs().isEmpty()) {
+                    || routine.definition().procedure()) {
                 return;
             }
             for (int i = 0; i < expected.fields().size(); i++) {
@@ -179,7 +179,7 @@ public final class SqlLanguage implements RoutineLanguage {
                         && !(from.kind().isCharacter() && to.kind().isCharacter())) {
                     throw new TarnException(
                                     ErrorCode.DATATYPE_MISMATCH,
-                                    "returned row does not match the column definition list")
+                                    "function return row and query-specified return row do not match")
                             .withDetail("Column " + (i + 1) + " has type " + from + " instead of " + to + ".");
                 }
             }

@@ -451,7 +451,7 @@ final class QueryDeparser {
             subquery(derived.query(), true);
         } else if (item instanceof TableFunction function) {
             boolean[] lateral = {function.lateral()};
-            function.arguments()
+            function.items().stream().flatMap(call -> call.arguments().stream())
                     .forEach(argument -> SqlPrinter.rewrite(argument, new SqlRewriter() {
                         @Override
                         public QualifiedName column(QualifiedName name) {
@@ -462,7 +462,16 @@ final class QueryDeparser {
                         }
                     }));
             out.add(lateral[0] ? "LATERAL " : "")
-                    .add(expressions.assigned(FunctionCall.of(function.name(), function.arguments()), null))
+                    .add(function.rowsFrom().isEmpty() ? "" : "ROWS FROM(")
+.list(function.items(), ", ", call -> {
+out.add(expressions.assigned(call.call(), null));
+TableReference.TableAlias columns = call.alias();
+if (columns != null && !function.rowsFrom().isEmpty()) {
+Iterator<TypeName> declared = call.columnTypes().iterator();
+out.add(" AS (").list(columns.columns(), ", ", column -> out.add(quote(column.text()) + " " + expressions.typeName(context.declare(declared.next())))).add(")");
+}
+})
+.add(function.rowsFrom().isEmpty() ? "" : ")")
                     .add(function.withOrdinality() ? " WITH ORDINALITY" : "");
             types = function.columnTypes();
         }

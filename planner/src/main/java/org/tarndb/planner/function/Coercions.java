@@ -154,7 +154,7 @@ public final class Coercions {
     }
 
     /** Returns the common type, or null if there is none. */
-    static @Nullable SqlType findCommonType(List<SqlType> types) {
+    public static @Nullable SqlType findCommonType(List<SqlType> types) {
         SqlType common = commonCandidate(types);
         if (types.stream().allMatch(type -> convertsWithinCategory(type, common))) {
             return common;

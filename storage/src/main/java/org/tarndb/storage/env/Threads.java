@@ -2,6 +2,9 @@ package org.tarndb.storage.env;
 
 /** A factory for background threads, such as the journal writer and index builds. Thread-safe. */
 public interface Threads {
+    /** A stack size that holds the deepest allowed nesting of routines. Only the used part takes up memory. */
+    long STACK_BYTES = 16L << 20;
+
     /**
      * Starts a thread.
      *
@@ -26,6 +29,7 @@ public interface Threads {
         return (name, body) -> {
             Signal ended = new Signal();
             Thread thread = new Thread(
+                    null,
                     () -> {
                         try {
                             body.run();
@@ -33,7 +37,8 @@ public interface Threads {
                             ended.set();
                         }
                     },
-                    name);
+                    name,
+STACK_BYTES);
             thread.setDaemon(true);
             thread.start();
             return () -> ended;

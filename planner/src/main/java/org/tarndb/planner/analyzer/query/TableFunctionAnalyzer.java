@@ -51,18 +51,17 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         if (!node.columnTypes().isEmpty()) {
             return records();
         }
+        if (!node.rowsFrom().isEmpty()) {
+            return setReturning();
+        }
         if (SnapshotArguments.isSnapshot(node)) {
             return snapshot();
         }
-        FunctionCall call = call(node.arguments());
+        FunctionCall call = node.call();
         ExpressionBinder binder = environment.binder(new RowScope(), CLAUSE);
         return binder.kindOf(call) == CallKind.SET_RETURNING || binder.callsStoredFunction(call)
                 ? setReturning()
                 : scalar(call);
-    }
-
-    private FunctionCall call(List<Expression> arguments) {
-        return FunctionCall.of(node.name(), arguments);
     }
 
     /** Returns the name of the FROM item if it has no alias. */
@@ -118,22 +117,25 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     }
 
     private AnalyzedQuery setReturning() {
-        String name = node.name().last().text();
-        // unnest(a, b) expands several arrays side by side.
-        boolean zipped = environment.context().functionName(call(List.of())).equals("unnest")
-                && node.arguments().size() > 1;
-        List<FunctionCall> nodes = zipped
-                ? node.arguments().stream().map(array -> call(List.of(array))).toList()
-                : List.of(call(node.arguments()));
+        List<TableFunction> items = node.items().stream().flatMap(this::splitUnnest).toList();
+        boolean zipped = items.size() > 1;
+        List<FunctionCall> sources = new ArrayList<>();
         CallBinder binder = new CallBinder(new QueryScope(environment, new RowScope(), CLAUSE));
         List<FunctionScan.SetCall> calls = new ArrayList<>();
         List<ResultColumn> columns = new ArrayList<>();
-        for (FunctionCall call : nodes) {
+        for (TableFunction item : items) {
+FunctionCall call = item.call();
+            String name = call.name().last().text();
+            if (!node.rowsFrom().isEmpty()) {
+                requireFunction(call);
+            }
             BoundCall bound = binder.bind(call, CallKind.SET_RETURNING);
-            requireDefined(bound.type());
-            calls.add(new FunctionScan.SetCall(bound.overload(), bound.arguments()));
-            Routine routine = bound.overload().definition().routine();
-            for (ResolvedCall.Column column : bound.overload().columns()) {
+            ResolvedCall function = item.columnTypes().isEmpty() ? bound.overload() : bound.overload().withResultType(definedRow(item, bound));
+            requireDefined(function.resultType());
+            calls.add(new FunctionScan.SetCall(function, bound.arguments()));
+            Routine routine = function.definition().routine();
+            for (ResolvedCall.Column column : function.columns()) {
+sources.add(call);
                 columns.add(
                         ResultColumn.of(!zipped && column.name().equals(name) ? alias() : column.name(), column.type())
                                 .withDomain(
@@ -151,16 +153,38 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         if (node.withOrdinality()) {
             columns.add(ResultColumn.of("ordinality", SqlType.BIGINT));
         }
+        List<OutputColumn> results = new ArrayList<>(OutputColumn.references(columns, 0));
+        for (int i = 0; i < sources.size(); i++) {
+            FunctionCall call = sources.get(i);
+            results.set(i, results.get(i).map(row -> checkResult(call, row)));
+        }
         return new AnalyzedQuery(
                 scan(environment.compilation().cluster(), calls, node.withOrdinality(), false),
-                OutputColumn.references(columns, 0).stream()
-                        .map(column -> column.map(this::checkResult))
-                        .flatMap(TableFunctionAnalyzer::expandRow)
-                        .toList());
+                results.stream().flatMap(TableFunctionAnalyzer::expandRow).toList());
     }
 
-    private Expr checkResult(Expr row) {
-        return DomainBinder.checkResult(node.name().last().text(), node.arguments(), row, environment.context());
+    /** Replaces {@code unnest(a, b)} with one call for each array. */
+    private Stream<TableFunction> splitUnnest(TableFunction item) {
+        return item.arguments().size() > 1 && item.columnTypes().isEmpty() && environment.context().functionName(item.call()).equals("unnest")
+                ? item.arguments().stream()
+                        .map(array -> new TableFunction(false, item.name(), List.of(array), List.of(), false, null, List.of(), item.position()))
+                : Stream.of(item);
+    }
+
+    /** Rejects a call in ROWS FROM that a function scan cannot run, such as an aggregate or COALESCE. */
+    private void requireFunction(FunctionCall call) {
+        ExpressionBinder binder = environment.binder(new RowScope(), CLAUSE);
+        if (binder.kindOf(call) != CallKind.SET_RETURNING
+                && !binder.callsStoredFunction(call)
+                && !(binder.bind(call) instanceof Call bound
+                        && bound.function() instanceof FunctionDefinition definition
+                        && definition.sqlName().equals(environment.context().functionName(call)))) {
+            throw StatementErrors.unsupported("this item of ROWS FROM", call);
+        }
+    }
+
+    private Expr checkResult(FunctionCall call, Expr row) {
+        return DomainBinder.checkResult(call.name().last().text(), call.arguments(), row, environment.context());
     }
 
     private static Stream<OutputColumn> expandRow(OutputColumn column) {
@@ -172,10 +196,22 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     /** Analyzes a call with a column definition list. */
     private AnalyzedQuery records() {
         BoundCall bound = new CallBinder(new QueryScope(environment, new RowScope(), CLAUSE))
-                .bind(call(node.arguments()), CallKind.SET_RETURNING);
+                .bind(node.call(), CallKind.SET_RETURNING);
         if (node.withOrdinality()) {
             throw invalidDefinitions("cannot be used with WITH ORDINALITY");
         }
+        SqlType row = definedRow(node, bound);
+        if (bound.overload().definition().kind() == FunctionDefinition.Kind.SCALAR) {
+            Expr value = Call.of(bound.overload().withResultType(row), bound.arguments());
+            return expand(List.of(OutputColumn.of(alias(), checkResult(node.call(), value))));
+        }
+        List<OutputColumn> columns = OutputColumn.fieldsOf(checkResult(node.call(), new ColumnRef(0, row, true)));
+        FunctionScan.SetCall call = new FunctionScan.SetCall(bound.overload().withResultType(row), bound.arguments());
+        return new AnalyzedQuery(scan(environment.compilation().cluster(), List.of(call), false, false), columns);
+    }
+
+    /** Returns the row type of a column definition list, after checking it against the function. */
+    private SqlType definedRow(TableFunction item, BoundCall bound) {
         SqlType result = bound.overload().columns().get(0).type();
         Routine routine = bound.overload().definition().routine();
         if (result.kind() != TypeKind.ROW
@@ -184,9 +220,9 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
             throw invalidDefinitions("is only allowed for functions returning \"record\"");
         }
         List<SqlType.Field> fields = new ArrayList<>();
-        for (Identifier name : Objects.requireNonNull(node.alias()).columns()) {
+        for (Identifier name : Objects.requireNonNull(item.alias()).columns()) {
             ColumnDef declared =
-                    environment.context().declare(node.columnTypes().get(fields.size()));
+                    environment.context().declare(item.columnTypes().get(fields.size()));
             fields.add(new SqlType.Field(name.text(), declared.type(), declared.domain()));
         }
         SqlType row = SqlType.row(fields);
@@ -197,13 +233,7 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
                     ErrorCode.DATATYPE_MISMATCH,
                     "function return row and query-specified return row do not match");
         }
-        if (bound.overload().definition().kind() == FunctionDefinition.Kind.SCALAR) {
-            Expr value = Call.of(bound.overload().withResultType(row), bound.arguments());
-            return expand(List.of(OutputColumn.of(alias(), checkResult(value))));
-        }
-        List<OutputColumn> columns = OutputColumn.fieldsOf(checkResult(new ColumnRef(0, row, true)));
-        FunctionScan.SetCall call = new FunctionScan.SetCall(bound.overload().withResultType(row), bound.arguments());
-        return new AnalyzedQuery(scan(environment.compilation().cluster(), List.of(call), false, false), columns);
+        return row;
     }
 
     private static List<SqlType> fieldTypes(SqlType row) {

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.ExpressionBinder;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -320,6 +322,13 @@ public record CreateRoutinePlan(
         }
         if (statement instanceof DmlStatement || statement instanceof WithStatement) {
             return DmlPlanner.plan(statement, planner).columns();
+        }
+        if (statement instanceof CallProcedure node) {
+            List<Expr> values = new ExpressionBinder(planner.context(), new RowScope(), "CALL arguments")
+                    .bindOperands(RoutineBinder.values(node.call()));
+            if (!RoutineBinder.procedure(planner.context(), node.call(), values).routine().definition().outputs().isEmpty()) {
+                throw errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, "an SQL body cannot call a procedure with output parameters");
+            }
         }
         return statement instanceof Explain || statement instanceof ShowVariable || statement instanceof CallProcedure
                 ? null

@@ -1,5 +1,9 @@
 package org.tarndb.planner.exec.modify;
 
+import org.tarndb.storage.catalog.Volatility;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.DomainCheck;
+import org.tarndb.planner.expr.Subquery;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +32,21 @@ public final class RowExpr {
     private final List<ColumnRef> columns = new ArrayList<>(0);
     private final CompiledExpr compiled;
 
+    /** Whether PostgreSQL would compute the value while planning, given the parameters. */
+    private final boolean isConstant;
+
+    private final boolean isVolatile;
+
     public RowExpr(Expr source) {
         this.source = source;
+        this.isVolatile = Exprs.isVolatile(source);
+        this.isConstant = !isVolatile
+                && !Exprs.contains(
+                        source,
+                        node -> node instanceof ColumnRef
+                                || node instanceof Subquery
+                                || node instanceof DomainCheck
+                                || (node instanceof Call call && call.function().volatility() != Volatility.IMMUTABLE));
         this.compiled = ExprCompiler.compile(Exprs.replaceColumns(source, column -> {
             columns.add(column);
             return new ColumnRef(columns.size() - 1, column.type(), column.nullable());
@@ -38,6 +55,14 @@ public final class RowExpr {
 
     Expr source() {
         return source;
+    }
+
+    boolean isConstant() {
+        return isConstant;
+    }
+
+    boolean isVolatile() {
+        return isVolatile;
     }
 
     /** Returns whether a condition is true. */

@@ -106,6 +106,18 @@ public record TableModify(
         return operation == Operation.INSERT && onConflict == null && (operators != null || actions.size() != 1);
     }
 
+    /** Returns whether an action assigns a volatile value. */
+    boolean isVolatile() {
+        for (Action action : actions) {
+            for (ColumnValue column : action.values()) {
+                if (column.value().isVolatile()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Returns whether the statement inserts one row, depends on no other row of the table and has no other effect. */
     public boolean insertsIndependentRow() {
         TableDef table = target.table();
@@ -115,8 +127,7 @@ public record TableModify(
                 && checks.isEmpty()
                 && table.triggers().isEmpty()
                 && actions.size() == 1
-                && actions.get(0).values().stream()
-                        .noneMatch(column -> Exprs.isVolatile(column.value().source()))
+                && !isVolatile()
                 && table.foreignKeys().stream().noneMatch(key -> key.referencedTableId() == table.id());
     }
 

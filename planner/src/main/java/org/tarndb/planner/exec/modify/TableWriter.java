@@ -55,6 +55,9 @@ public final class TableWriter {
     /** The triggers of each kind of change that the statement can make, or null if the table has none. */
     private final @Nullable Map<Action.Kind, StatementTriggers.Operation> triggers;
 
+    /** Whether inserting a row can have an effect that a rollback does not undo. */
+    private final boolean insertsWithEffects;
+
     private @Nullable Consumer<@Nullable Object[]> returning;
     private long count;
 
@@ -75,6 +78,7 @@ public final class TableWriter {
         this.returning = returned == null ? null : returned::add;
         this.current = new CurrentRow(table, rows);
         this.triggers = table.triggers().isEmpty() ? null : beginTriggers(plan, view != null ? view : table, rows);
+        this.insertsWithEffects = plan.operation() == Operation.INSERT && (triggers != null || plan.isVolatile());
         if (plan.isBulkInsert() && view == null) {
             rows.beginBulkInsert(table);
         }
@@ -177,6 +181,10 @@ public final class TableWriter {
             current.viewRow =
                     Arrays.copyOfRange(source, source.length - table.columns().size(), source.length);
         }
+        if (insertsWithEffects) {
+            insertConstantsFirst(actions);
+            return;
+        }
         for (Action action : actions) {
             context.cancellation().throwIfCancelled();
             if (action.condition().test(current, context)) {
@@ -184,6 +192,30 @@ public final class TableWriter {
                 if (plan.operation() == Operation.MERGE) {
                     return;
                 }
+            }
+        }
+    }
+
+    /** Converts all constants first, so that a bad one fails before any sequence advances, as in PostgreSQL. */
+    private void insertConstantsFirst(List<Action> actions) {
+        @Nullable Object[][] values = new @Nullable Object[actions.size()][table.columns().size()];
+        for (int i = 0; i < values.length; i++) {
+            assign(actions.get(i), values[i], true);
+        }
+        current.kind = Action.Kind.INSERT;
+        for (int i = 0; i < values.length; i++) {
+            context.cancellation().throwIfCancelled();
+            current.newValues = null;
+            assign(actions.get(i), values[i], false);
+            insertRow(values[i]);
+        }
+    }
+
+    private void assign(Action action, @Nullable Object[] values, boolean constants) {
+        for (ColumnValue column : action.values()) {
+            boolean hasDomain = table.columns().get(column.ordinal()).domain() != null;
+            if ((column.value().isConstant() && !hasDomain) == constants) {
+                plan.target().assign(column, current, values, context);
             }
         }
     }
