@@ -1,8 +1,5 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.grammar.TarnParser.RowsItemContext;
-import org.tarndb.parser.grammar.TarnParser.RowsCallContext;
-import org.tarndb.parser.ast.expression.FunctionCall;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -17,11 +14,12 @@ import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
-import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser.ColumnDefinitionsContext;
 import org.tarndb.parser.grammar.TarnParser.JoinSuffixContext;
 import org.tarndb.parser.grammar.TarnParser.JoinTypeContext;
+import org.tarndb.parser.grammar.TarnParser.RowsCallContext;
+import org.tarndb.parser.grammar.TarnParser.RowsItemContext;
 import org.tarndb.parser.grammar.TarnParser.TableAliasContext;
 import org.tarndb.parser.grammar.TarnParser.TableCallContext;
 import org.tarndb.parser.grammar.TarnParser.TableFactorContext;
@@ -93,8 +91,9 @@ final class TableReferenceBuilder {
     private TableReference call(TableFactorContext factor) {
         TableCallContext context = factor.tableCall();
         List<RowsItemContext> items = context.rowsItem();
-        RowsCallContext call =
-                items.size() == 1 && items.get(0).columnDefinitions() == null ? items.get(0).rowsCall() : context.rowsCall();
+        RowsCallContext call = items.size() == 1 && items.get(0).columnDefinitions() == null
+                ? items.get(0).rowsCall()
+                : context.rowsCall();
         boolean lateral = factor.LATERAL() != null;
         boolean ordinality = context.ORDINALITY() != null;
         TableAlias alias = alias(factor.tableAlias());
@@ -109,7 +108,8 @@ final class TableReferenceBuilder {
                     "a column definition list is only allowed for a single function returning \"record\"");
         }
         List<TableFunction> calls = items.stream()
-                .map(item -> call(item.rowsCall(), item.columnDefinitions(), false, false, null, builders.source.position(item)))
+                .map(item -> call(
+                        item.rowsCall(), item.columnDefinitions(), false, false, null, builders.source.position(item)))
                 .toList();
         return new TableFunction(
                 lateral,
@@ -146,7 +146,9 @@ final class TableReferenceBuilder {
                                 columns.alias == null ? name.last() : builders.names.identifier(columns.alias),
                                 builders.names.identifiers(columns.names),
                                 builders.source.position(columns)),
-                columns == null ? List.of() : columns.typeName().stream().map(builders.types::type).toList(),
+                columns == null
+                        ? List.of()
+                        : columns.typeName().stream().map(builders.types::type).toList(),
                 position);
     }
 

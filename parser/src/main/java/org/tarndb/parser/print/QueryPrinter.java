@@ -251,7 +251,10 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
     }
 
     private void call(TableFunction node) {
-        out.function(node.name()).add("(").list(node.arguments(), out::expression).add(")");
+        out.function(node.name())
+                .add("(")
+                .list(node.arguments(), out::expression)
+                .add(")");
     }
 
     private SqlBuffer columnDefinitions(TableFunction node, boolean named) {
@@ -261,7 +264,10 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
         }
         Iterator<TypeName> types = node.columnTypes().iterator();
         return (named ? out.add(" AS ").name(alias.name()) : out.add(" AS"))
-                .clause(" (", alias.columns(), column -> out.name(column).add(" ").type(types.next()))
+                .clause(
+                        " (",
+                        alias.columns(),
+                        column -> out.name(column).add(" ").type(types.next()))
                 .add(")");
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.planner.expr.RowField;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -28,6 +27,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.EvaluationContext;
@@ -348,7 +348,8 @@ public final class Coercer {
     public List<Expr> unify(String construct, List<Expr> alternatives) {
         List<Expr> exprs = typeNullFields(alternatives);
         List<SqlType> types = Exprs.types(exprs);
-        if (exprs.stream().allMatch(expr -> isUnknown(expr) || isRecord(expr.type())) && Coercions.findCommonType(types) == null) {
+        if (exprs.stream().allMatch(expr -> isUnknown(expr) || isRecord(expr.type()))
+                && Coercions.findCommonType(types) == null) {
             throw differentRows();
         }
         SqlType type = Coercions.commonType(construct, types);
@@ -376,7 +377,8 @@ public final class Coercer {
         }
         for (int i = 0; i < fields.get(0).size(); i++) {
             int field = i;
-            List<Expr> values = typeNullFields(fields.stream().map(row -> row.get(field)).toList());
+            List<Expr> values =
+                    typeNullFields(fields.stream().map(row -> row.get(field)).toList());
             SqlType type = values.stream()
                     .filter(value -> !isNull(value))
                     .findFirst()
@@ -388,9 +390,11 @@ public final class Coercer {
         }
         for (int row = 0; row < rows.size(); row++) {
             List<Expr> values = fields.get(row);
-            if (result.get(rows.get(row)) instanceof RowValue old && !old.children().equals(values)) {
+            if (result.get(rows.get(row)) instanceof RowValue old
+                    && !old.children().equals(values)) {
                 List<SqlType.Field> types = IntStream.range(0, values.size())
-                        .mapToObj(i -> new SqlType.Field(old.type().fields().get(i).name(), values.get(i).type()))
+                        .mapToObj(i -> new SqlType.Field(
+                                old.type().fields().get(i).name(), values.get(i).type()))
                         .toList();
                 result.set(rows.get(row), new RowValue(values, SqlType.row(types)));
             }
@@ -416,7 +420,8 @@ public final class Coercer {
             SqlType.Field source = from.baseType().fields().get(i);
             SqlType.Field target = to.baseType().fields().get(i);
             if (!source.name().equals(target.name()) || textFormat(source.type()) != textFormat(target.type())) {
-                throw differentRows().withDetail("Field \"" + source.name() + "\" of type " + source.type()
+                throw differentRows()
+                        .withDetail("Field \"" + source.name() + "\" of type " + source.type()
                                 + " corresponds to field \"" + target.name() + "\" of type " + target.type() + ".");
             }
             requireSameFields(source.type(), target.type());

@@ -99,7 +99,7 @@ final class ComparisonBinder {
             SqlType a = left.fields().get(i).type();
             SqlType b = right.fields().get(i).type();
             boolean maybeUntyped = a.equals(SqlType.TEXT) || b.equals(SqlType.TEXT);
-if (a.baseType().kind() != b.baseType().kind() && !maybeUntyped) {
+            if (a.baseType().kind() != b.baseType().kind() && !maybeUntyped) {
                 throw new TarnException(
                         ErrorCode.DATATYPE_MISMATCH,
                         "cannot compare dissimilar column types " + a.unconstrained() + " and " + b.unconstrained()
@@ -190,14 +190,12 @@ if (a.baseType().kind() != b.baseType().kind() && !maybeUntyped) {
         all.addAll(binder.bindOperands(node.values()));
         List<Expr> typed =
                 all.stream().filter(value -> !Coercer.isUnknown(value)).toList();
-        Exprs.types(typed).stream()
-                .distinct()
-                .forEach(type -> {
-context.overload("=", List.of(typed.get(0).type(), type));
-if (!(node.operand() instanceof RowConstructor)) {
-requireSimilar(typed.get(0).type(), type);
-}
-});
+        Exprs.types(typed).stream().distinct().forEach(type -> {
+            context.overload("=", List.of(typed.get(0).type(), type));
+            if (!(node.operand() instanceof RowConstructor)) {
+                requireSimilar(typed.get(0).type(), type);
+            }
+        });
         if (typed.size() < all.size()) {
             SqlType common = Coercions.commonType("IN", Exprs.types(all));
             all.replaceAll(value -> context.coercer().resolveLike(value, common));

@@ -1,9 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.planner.expr.Exprs;
-import org.tarndb.parser.ast.expression.ScalarSubquery;
-import org.tarndb.parser.ast.expression.Subscript;
-import org.tarndb.parser.ast.expression.CaseExpression;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -15,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.CaseExpression;
 import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.DefaultValue;
@@ -22,11 +19,14 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.expression.ScalarSubquery;
+import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.analyzer.Scope.BoundSubquery;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -196,7 +196,8 @@ public final class ExpressionBinder {
             return kindOf(call) == CallKind.AGGREGATE
                     || call.over() != null
                     || context.functionName(call).equals("unnest")
-                    || Exprs.children(row).stream().anyMatch(argument -> argument.type().baseType().equals(row.type()));
+                    || Exprs.children(row).stream()
+                            .anyMatch(argument -> argument.type().baseType().equals(row.type()));
         }
         return node instanceof CaseExpression
                 || node instanceof Subscript

@@ -380,7 +380,10 @@ public final class RowScope implements Scope {
         if (name.last().text().matches("ctid|tableoid|[xc]m(in|ax)")) {
             return StatementErrors.unsupported("system column \"" + name.last() + "\"", name);
         }
-        return errorAt(name, ErrorCode.UNDEFINED_COLUMN, "column " + (name.isSimple() ? "\"" + name + "\"" : name) + " does not exist")
+        return errorAt(
+                        name,
+                        ErrorCode.UNDEFINED_COLUMN,
+                        "column " + (name.isSimple() ? "\"" + name + "\"" : name) + " does not exist")
                 .withHint(SpellingHints.suggest(
                         name.last().text(),
                         candidates.stream().map(OutputColumn::label).toList()));
@@ -429,7 +432,7 @@ public final class RowScope implements Scope {
         if (type == null
                 && relation.source instanceof TableFunction function
                 && function.rowsFrom().isEmpty()
-&& function.columnTypes().isEmpty()
+                && function.columnTypes().isEmpty()
                 && relation.columns.size() == 1) {
             return relation.columns.get(0).expr();
         }

@@ -29,7 +29,9 @@ public final class SnapshotArguments {
     private SnapshotArguments() {}
 
     public static boolean isSnapshot(TableFunction function) {
-        return function.rowsFrom().isEmpty() && function.name().isSimple() && function.name().last().text().equals(NAME);
+        return function.rowsFrom().isEmpty()
+                && function.name().isSimple()
+                && function.name().last().text().equals(NAME);
     }
 
     /**

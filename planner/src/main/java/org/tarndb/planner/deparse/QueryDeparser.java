@@ -20,7 +20,6 @@ import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.GroupingElement;
@@ -451,7 +450,8 @@ final class QueryDeparser {
             subquery(derived.query(), true);
         } else if (item instanceof TableFunction function) {
             boolean[] lateral = {function.lateral()};
-            function.items().stream().flatMap(call -> call.arguments().stream())
+            function.items().stream()
+                    .flatMap(call -> call.arguments().stream())
                     .forEach(argument -> SqlPrinter.rewrite(argument, new SqlRewriter() {
                         @Override
                         public QualifiedName column(QualifiedName name) {
@@ -463,15 +463,21 @@ final class QueryDeparser {
                     }));
             out.add(lateral[0] ? "LATERAL " : "")
                     .add(function.rowsFrom().isEmpty() ? "" : "ROWS FROM(")
-.list(function.items(), ", ", call -> {
-out.add(expressions.assigned(call.call(), null));
-TableReference.TableAlias columns = call.alias();
-if (columns != null && !function.rowsFrom().isEmpty()) {
-Iterator<TypeName> declared = call.columnTypes().iterator();
-out.add(" AS (").list(columns.columns(), ", ", column -> out.add(quote(column.text()) + " " + expressions.typeName(context.declare(declared.next())))).add(")");
-}
-})
-.add(function.rowsFrom().isEmpty() ? "" : ")")
+                    .list(function.items(), ", ", call -> {
+                        out.add(expressions.assigned(call.call(), null));
+                        TableReference.TableAlias columns = call.alias();
+                        if (columns != null && !function.rowsFrom().isEmpty()) {
+                            Iterator<TypeName> declared = call.columnTypes().iterator();
+                            out.add(" AS (")
+                                    .list(
+                                            columns.columns(),
+                                            ", ",
+                                            column -> out.add(quote(column.text()) + " "
+                                                    + expressions.typeName(context.declare(declared.next()))))
+                                    .add(")");
+                        }
+                    })
+                    .add(function.rowsFrom().isEmpty() ? "" : ")")
                     .add(function.withOrdinality() ? " WITH ORDINALITY" : "");
             types = function.columnTypes();
         }

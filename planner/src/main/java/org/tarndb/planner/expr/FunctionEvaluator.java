@@ -1,11 +1,11 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.planner.function.ArithmeticErrors;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.ArithmeticErrors;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.ScalarFunction;

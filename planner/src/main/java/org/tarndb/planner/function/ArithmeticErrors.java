@@ -1,8 +1,8 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 
 /** The errors of numeric operators and functions. */

@@ -154,7 +154,8 @@ final class CommandSession implements SessionControl {
     @Override
     public @Nullable Job startJob(JobSettings settings, Consumer<StatementScope> ddl) {
         return session.executor()
-                .write(prepared,
+                .write(
+                        prepared,
                         true,
                         cancellation(),
                         transaction -> Optional.ofNullable(

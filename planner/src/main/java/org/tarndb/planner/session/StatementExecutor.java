@@ -560,7 +560,8 @@ final class StatementExecutor {
     }
 
     /** Runs a writing statement like {@link #inTransaction}. */
-    <R> R write(DefaultPreparedSql prepared, boolean alone, Cancellation cancellation, Function<Transaction, R> statement) {
+    <R> R write(
+            DefaultPreparedSql prepared, boolean alone, Cancellation cancellation, Function<Transaction, R> statement) {
         session.sentNotices().enter();
         try {
             return inTransaction(alone, cancellation, current -> statement.apply(requireWritable(current, prepared)));
@@ -638,7 +639,8 @@ final class StatementExecutor {
                     ? "SELECT with locks or changes"
                     : StatementTable.tag(prepared.parsed().statement()).replace("INSERT 0", "INSERT");
             throw new TarnException(
-                            ErrorCode.READ_ONLY_TRANSACTION, "cannot execute " + command + " in a read-only transaction")
+                            ErrorCode.READ_ONLY_TRANSACTION,
+                            "cannot execute " + command + " in a read-only transaction")
                     .withHint("Use a read-write connection and a READ WRITE transaction.");
         }
         return current;

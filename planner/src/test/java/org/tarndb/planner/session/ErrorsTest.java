@@ -118,7 +118,9 @@ class ErrorsTest {
     @Test
     void messagesNameTheObject() {
         assertMessage(
-                "column \"n\" of relation \"t\"", ErrorCode.NOT_NULL_VIOLATION, "INSERT INTO t (id, n) VALUES (3, NULL)");
+                "column \"n\" of relation \"t\"",
+                ErrorCode.NOT_NULL_VIOLATION,
+                "INSERT INTO t (id, n) VALUES (3, NULL)");
         assertMessage("t.name", ErrorCode.STRING_TOO_LONG, "INSERT INTO t (id, n, name) VALUES (3, 1, 'toolong')");
         assertMessage("t.small", ErrorCode.NUMERIC_OUT_OF_RANGE, "UPDATE t SET small = 40000 WHERE id = 1");
         assertMessage("t_u_key", ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET u = 200 WHERE id = 1");

@@ -371,7 +371,8 @@ public final class RowConversion {
     public static TarnException checkError(TableDef table, String check) {
         return new TarnException(
                         ErrorCode.CHECK_VIOLATION,
-                        "check constraint \"" + check + "\" of " + table.describeRelation() + " is violated by some row")
+                        "check constraint \"" + check + "\" of " + table.describeRelation()
+                                + " is violated by some row")
                 .withSubject(table.name().constraintSubject(check));
     }
 

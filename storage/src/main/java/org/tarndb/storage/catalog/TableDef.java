@@ -1,7 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.codec.LargeValue;
-import java.util.StringJoiner;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -9,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowSchemas;
 import org.tarndb.storage.format.Stored;

@@ -38,7 +38,7 @@ public interface Threads {
                         }
                     },
                     name,
-STACK_BYTES);
+                    STACK_BYTES);
             thread.setDaemon(true);
             thread.start();
             return () -> ended;

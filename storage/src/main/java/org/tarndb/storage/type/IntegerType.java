@@ -1,11 +1,11 @@
 package org.tarndb.storage.type;
 
-import org.tarndb.storage.error.TarnException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import org.tarndb.storage.error.TarnException;
 
 /** The SMALLINT, INTEGER and BIGINT types, and OID, which is the only one with a precision. */
 final class IntegerType extends LongType {

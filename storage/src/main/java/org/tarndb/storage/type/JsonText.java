@@ -240,7 +240,8 @@ public final class JsonText {
     }
 
     private static TarnException invalid(String detail) {
-        return new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "invalid input syntax for type json").withDetail(detail);
+        return new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "invalid input syntax for type json")
+                .withDetail(detail);
     }
 
     private static <T> T read(String text, ValueReader<T> reader) {

@@ -215,6 +215,7 @@ public final class Numbers {
                 ? overflow(SqlType.NUMERIC)
                 : new TarnException(
                         ErrorCode.NUMERIC_OUT_OF_RANGE,
-                        (type.kind().isInteger() ? "value " : "") + Casts.quote(text) + " is out of range for type " + type);
+                        (type.kind().isInteger() ? "value " : "") + Casts.quote(text) + " is out of range for type "
+                                + type);
     }
 }

@@ -515,6 +515,7 @@ public abstract class SqlType {
         boolean temporal = kind == TypeKind.DATE || kind.hasFractionalSeconds();
         return new TarnException(
                 temporal ? ErrorCode.INVALID_DATETIME : ErrorCode.INVALID_TEXT_REPRESENTATION,
-                "invalid input syntax for type " + unconstrained().toString().replace(" without time zone", "") + ": " + Casts.quote(text));
+                "invalid input syntax for type " + unconstrained().toString().replace(" without time zone", "") + ": "
+                        + Casts.quote(text));
     }
 }

@@ -1,6 +1,5 @@
 package org.tarndb.txn.constraint;
 
-import org.tarndb.storage.catalog.RowConversion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ReferenceCodec;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.RowLayout;
@@ -224,7 +224,8 @@ final class ForeignKeyMapping {
                                 + (restrict ? "RESTRICT setting of " : "") + "foreign key constraint \""
                                 + key.name() + "\" on table \"" + referencing.name() + "\"")
                 .withSubject(referencing.name().constraintSubject(key.name()))
-                .withDetail("Key " + describe(referencedKey) + (restrict ? " is" : " is still") + " referenced from table \"" + referencing.name() + "\".");
+                .withDetail("Key " + describe(referencedKey) + (restrict ? " is" : " is still")
+                        + " referenced from table \"" + referencing.name() + "\".");
     }
 
     TarnException notNullError(ColumnDef column, byte[] rowKey) {

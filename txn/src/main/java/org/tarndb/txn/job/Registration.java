@@ -82,7 +82,8 @@ abstract class Registration {
         TableDef current = tip.catalog().table(plannedTable.id());
         if (current == null) {
             throw new TarnException(
-                    ErrorCode.UNDEFINED_TABLE, "relation \"" + plannedTable.name().name() + "\" does not exist");
+                    ErrorCode.UNDEFINED_TABLE,
+                    "relation \"" + plannedTable.name().name() + "\" does not exist");
         }
         if (current.layout().schemaId() != plannedTable.layout().schemaId()
                 || !current.name().equals(plannedTable.name())

@@ -2,6 +2,7 @@ package org.tarndb.txn.schema;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -73,18 +74,18 @@ public final class ConstraintEditor {
         if (schema.defers(table, DdlPlan.Work.Kind.CHECK, table.name().name())) {
             schema.requireBlocking("A job cannot check the constraints of a domain.");
         } else {
-            checkRows(statement.tip(), table, condition);
+            checkRows(statement.tip(), table, condition::reads, condition);
         }
     }
 
-    private void checkRows(DatabaseVersion version, TableDef table, RowCheck condition) {
+    private void checkRows(DatabaseVersion version, TableDef table, IntPredicate reads, RowCheck condition) {
         TableView view = new VersionReadView(
                         version, statement.catalog(), transaction.changes().writeSet(), transaction.writeSetIndexes())
                 .table(table);
         RowCursor rows = view.scan(KeyRange.all(), false);
         while (rows.next()) {
             statement.throwIfCancelled();
-            condition.checkStored(table, rows.key(), view.largeValues().attach(table, rows.row(), condition::reads));
+            condition.check(rows.key(), view.largeValues().attach(table, rows.row(), reads));
         }
     }
 
@@ -222,10 +223,10 @@ public final class ConstraintEditor {
     private void scan(TableDef table, CheckDef check) {
         RowCheck condition = transaction.evaluator().checkOf(table.retainChecks(check::equals));
         scanTip(tip -> {
-            checkRows(tip, table, condition);
+            checkRows(tip, table, condition::reads, (key, row) -> condition.checkStored(table, key, row));
             if (check.notNull() && statement.isStale(table, tip)) {
                 // The transaction's later queries assume that the read snapshot has no nulls either.
-                checkRows(statement.readVersion(), table, (key, row) -> {
+                checkRows(statement.readVersion(), table, ordinal -> false, (key, row) -> {
                     if (table.layout().isNull(row, check.column(table))) {
                         throw RunningStatement.concurrentUpdate(table, key);
                     }

@@ -259,7 +259,8 @@ public final class SchemaEditor {
             reserveName(object.name());
         } else if (lockSignature(routine) != null) {
             throw new TarnException(
-                    ErrorCode.DUPLICATE_FUNCTION, "function \"" + routine.name().name() + "\" already exists with same argument types");
+                    ErrorCode.DUPLICATE_FUNCTION,
+                    "function \"" + routine.name().name() + "\" already exists with same argument types");
         }
     }
 

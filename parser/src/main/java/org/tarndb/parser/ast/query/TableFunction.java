@@ -1,11 +1,11 @@
 package org.tarndb.parser.ast.query;
 
-import org.tarndb.parser.ast.expression.FunctionCall;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.type.TypeName;
 

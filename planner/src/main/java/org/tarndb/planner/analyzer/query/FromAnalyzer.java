@@ -264,7 +264,8 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 if (i < alias.columns().size()) {
                     references.addField(row, query.columns().get(i).label());
                 }
-                if (field.index() == row.fields().size() - 1 && i + 1 < alias.columns().size()) {
+                if (field.index() == row.fields().size() - 1
+                        && i + 1 < alias.columns().size()) {
                     references.addConstructor(row); // Another field would shift the later aliases.
                 }
                 rowType = !row.isPseudoType()

@@ -117,25 +117,28 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     }
 
     private AnalyzedQuery setReturning() {
-        List<TableFunction> items = node.items().stream().flatMap(this::splitUnnest).toList();
+        List<TableFunction> items =
+                node.items().stream().flatMap(this::splitUnnest).toList();
         boolean zipped = items.size() > 1;
         List<FunctionCall> sources = new ArrayList<>();
         CallBinder binder = new CallBinder(new QueryScope(environment, new RowScope(), CLAUSE));
         List<FunctionScan.SetCall> calls = new ArrayList<>();
         List<ResultColumn> columns = new ArrayList<>();
         for (TableFunction item : items) {
-FunctionCall call = item.call();
+            FunctionCall call = item.call();
             String name = call.name().last().text();
             if (!node.rowsFrom().isEmpty()) {
                 requireFunction(call);
             }
             BoundCall bound = binder.bind(call, CallKind.SET_RETURNING);
-            ResolvedCall function = item.columnTypes().isEmpty() ? bound.overload() : bound.overload().withResultType(definedRow(item, bound));
+            ResolvedCall function = item.columnTypes().isEmpty()
+                    ? bound.overload()
+                    : bound.overload().withResultType(definedRow(item, bound));
             requireDefined(function.resultType());
             calls.add(new FunctionScan.SetCall(function, bound.arguments()));
             Routine routine = function.definition().routine();
             for (ResolvedCall.Column column : function.columns()) {
-sources.add(call);
+                sources.add(call);
                 columns.add(
                         ResultColumn.of(!zipped && column.name().equals(name) ? alias() : column.name(), column.type())
                                 .withDomain(
@@ -165,9 +168,12 @@ sources.add(call);
 
     /** Replaces {@code unnest(a, b)} with one call for each array. */
     private Stream<TableFunction> splitUnnest(TableFunction item) {
-        return item.arguments().size() > 1 && item.columnTypes().isEmpty() && environment.context().functionName(item.call()).equals("unnest")
+        return item.arguments().size() > 1
+                        && item.columnTypes().isEmpty()
+                        && environment.context().functionName(item.call()).equals("unnest")
                 ? item.arguments().stream()
-                        .map(array -> new TableFunction(false, item.name(), List.of(array), List.of(), false, null, List.of(), item.position()))
+                        .map(array -> new TableFunction(
+                                false, item.name(), List.of(array), List.of(), false, null, List.of(), item.position()))
                 : Stream.of(item);
     }
 

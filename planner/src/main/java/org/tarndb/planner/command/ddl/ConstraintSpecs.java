@@ -155,7 +155,10 @@ final class ConstraintSpecs {
         for (Identifier column : columns) {
             if (!seen.add(column.text())) {
                 throw errorAt(
-                        column, ErrorCode.DUPLICATE_COLUMN, "column \"" + column + "\" " + (clause == null ? "specified more than once" : "appears twice in " + clause));
+                        column,
+                        ErrorCode.DUPLICATE_COLUMN,
+                        "column \"" + column + "\" "
+                                + (clause == null ? "specified more than once" : "appears twice in " + clause));
             }
         }
     }

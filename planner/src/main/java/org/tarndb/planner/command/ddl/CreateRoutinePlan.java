@@ -1,7 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.planner.analyzer.RowScope;
-import org.tarndb.planner.analyzer.ExpressionBinder;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -32,10 +30,12 @@ import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.AggregateBinder;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RoutineBinder;
 import org.tarndb.planner.analyzer.Routines;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.api.ResultColumn;
@@ -326,8 +326,15 @@ public record CreateRoutinePlan(
         if (statement instanceof CallProcedure node) {
             List<Expr> values = new ExpressionBinder(planner.context(), new RowScope(), "CALL arguments")
                     .bindOperands(RoutineBinder.values(node.call()));
-            if (!RoutineBinder.procedure(planner.context(), node.call(), values).routine().definition().outputs().isEmpty()) {
-                throw errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, "an SQL body cannot call a procedure with output parameters");
+            if (!RoutineBinder.procedure(planner.context(), node.call(), values)
+                    .routine()
+                    .definition()
+                    .outputs()
+                    .isEmpty()) {
+                throw errorAt(
+                        node,
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "an SQL body cannot call a procedure with output parameters");
             }
         }
         return statement instanceof Explain || statement instanceof ShowVariable || statement instanceof CallProcedure

@@ -83,7 +83,11 @@ public final class ObjectCommands {
             try {
                 object = ddl.lock(name, node.type(), node.ifExists());
             } catch (TarnException e) {
-                throw e.code() == ErrorCode.UNDEFINED_TABLE ? e.wrap(e.code(), DdlContext.missing(node.type(), name.last().text())) : e;
+                throw e.code() == ErrorCode.UNDEFINED_TABLE
+                        ? e.wrap(
+                                e.code(),
+                                DdlContext.missing(node.type(), name.last().text()))
+                        : e;
             }
             if (node.type() == ObjectType.FUNCTION && object instanceof RoutineDef routine && routine.isAggregate()) {
                 throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is an aggregate function")

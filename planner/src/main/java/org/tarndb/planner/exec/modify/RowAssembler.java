@@ -158,9 +158,9 @@ public final class RowAssembler {
         String name = table.columns().get(ordinal).name();
         return new TarnException(
                         ErrorCode.NOT_NULL_VIOLATION,
-                        "null value in column \"" + name + "\" of relation \"" + table.name().name()
-                                + "\" violates not-null constraint")
+                        "null value in column \"" + name + "\" of relation \""
+                                + table.name().name() + "\" violates not-null constraint")
                 .withSubject(table.name().columnSubject(name))
-.withDetail(table.describeFailingRow(values));
+                .withDetail(table.describeFailingRow(values));
     }
 }

@@ -1,21 +1,21 @@
 package org.tarndb.planner.exec.modify;
 
-import org.tarndb.storage.catalog.Volatility;
-import org.tarndb.planner.expr.Call;
-import org.tarndb.planner.expr.DomainCheck;
-import org.tarndb.planner.expr.Subquery;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.catalog.Volatility;
 
 /** An expression compiled for one row at a time. Immutable and thread-safe. */
 public final class RowExpr {

@@ -12,7 +12,6 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
-import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;

@@ -198,7 +198,8 @@ public final class TableWriter {
 
     /** Converts all constants first, so that a bad one fails before any sequence advances, as in PostgreSQL. */
     private void insertConstantsFirst(List<Action> actions) {
-        @Nullable Object[][] values = new @Nullable Object[actions.size()][table.columns().size()];
+        @Nullable
+        Object[][] values = new @Nullable Object[actions.size()][table.columns().size()];
         for (int i = 0; i < values.length; i++) {
             assign(actions.get(i), values[i], true);
         }
