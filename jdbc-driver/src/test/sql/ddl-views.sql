@@ -255,3 +255,15 @@ TABLE shades;
 --> tint[]|public
 DROP TYPE tint;
 --> ERROR 2BP01
+
+-- Tools find out from information_schema which catalogs and catalog columns exist.
+SELECT table_schema, table_name, table_type FROM information_schema.tables
+WHERE table_name IN ('pg_enum', 'pg_tables', 'routines') ORDER BY 2;
+--> pg_catalog|pg_enum|BASE TABLE
+--> pg_catalog|pg_tables|VIEW
+--> information_schema|routines|VIEW
+SELECT column_name, data_type FROM information_schema.columns WHERE table_name = 'pg_enum' ORDER BY ordinal_position;
+--> oid|oid
+--> enumtypid|oid
+--> enumsortorder|real
+--> enumlabel|name

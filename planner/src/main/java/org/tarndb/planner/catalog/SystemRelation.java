@@ -31,7 +31,7 @@ public record SystemRelation(
         List<Column> columns,
         @Nullable String query) {
     /** The first OID that PostgreSQL does not assign permanently. */
-    static final long FIRST_VIEW_OID = 12001;
+    public static final long FIRST_VIEW_OID = 12001;
 
     private static final Map<String, SystemRelation> ALL = load();
 

@@ -1,5 +1,7 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.planner.catalog.PgRelation;
 import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
 import static org.tarndb.storage.type.SqlType.BIGINT;
@@ -55,6 +57,7 @@ import org.tarndb.txn.Database;
  */
 public final class InformationSchema {
     private static final int CACHED_CATALOGS = 4;
+    private static final StoredSql NO_QUERY = new StoredSql("");
 
     private record Listed(ObjectName name, String type) {}
 
@@ -170,8 +173,8 @@ public final class InformationSchema {
                                         .owner()));
     }
 
-    private ViewBuilder<?> tables() {
-        return view("tables", this::listTables)
+    private static ViewBuilder<?> tables() {
+        return view("tables", InformationSchema::listTables)
                 .name("table", Listed::name)
                 .text("table_type", Listed::type)
                 .column(
@@ -189,16 +192,26 @@ public final class InformationSchema {
         return ViewDef.isUpdatable(relation, scan.catalog()) ? "YES" : "NO";
     }
 
-    private Stream<Listed> listTables(ViewBuilder.Scan scan) {
-        Stream<ObjectName> views = Stream.concat(
-                scan.visible(ViewDef.class).map(ViewDef::name),
-                tables.values().stream().map(VirtualTable::qualifiedName));
-        return Stream.concat(
-                scan.visible(TableDef.class)
-                        .filter(InformationSchema::isListed)
-                        .map(TableDef::name)
-                        .map(name -> new Listed(name, name.isTemporary() ? "LOCAL TEMPORARY" : "BASE TABLE")),
-                views.map(name -> new Listed(name, "VIEW")));
+    /** Returns the selected system relations. Tools look for these to find out which catalogs they can read. */
+    private static Stream<PgRelation> systemRelations(ViewBuilder.Scan scan) {
+        return scan.selected()
+                .relations()
+                .filter(relation -> relation.name().schema().equals(Catalog.PG_CATALOG)
+                        || relation.name().schema().equals(Catalog.INFORMATION_SCHEMA));
+    }
+
+    private static Stream<Listed> listTables(ViewBuilder.Scan scan) {
+        return Stream.of(
+                        scan.visible(TableDef.class)
+                                .filter(InformationSchema::isListed)
+                                .map(TableDef::name)
+                                .map(name -> new Listed(name, name.isTemporary() ? "LOCAL TEMPORARY" : "BASE TABLE")),
+                        scan.visible(ViewDef.class).map(view -> new Listed(view.name(), "VIEW")),
+                        systemRelations(scan)
+                                .map(relation -> new Listed(
+                                        relation.name(),
+                                        relation.oid() < SystemRelation.FIRST_VIEW_OID ? "BASE TABLE" : "VIEW")))
+                .flatMap(Function.identity());
     }
 
     private static ViewBuilder<?> views() {
@@ -308,7 +321,11 @@ public final class InformationSchema {
     }
 
     private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
-        return listColumns(scan.visible(SchemaObject.class).filter(InformationSchema::isListed), scan);
+        // A system relation has the columns of a read-only view. Its query is never read.
+        Stream<ViewDef> system = systemRelations(scan)
+                .map(relation -> new ViewDef(0, relation.name(), relation.columns(), NO_QUERY));
+        return listColumns(
+                Stream.concat(scan.visible(SchemaObject.class).filter(InformationSchema::isListed), system), scan);
     }
 
     /** Returns the composite types, which every user may use. */

@@ -1,5 +1,18 @@
 package org.tarndb.interop;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.jooq.meta.jaxb.Target;
+import org.jooq.meta.jaxb.Database;
+import org.jooq.meta.jaxb.Generator;
+import org.jooq.meta.jaxb.OnError;
+import org.jooq.meta.jaxb.Logging;
+import org.jooq.meta.jaxb.Configuration;
+import org.jooq.codegen.GenerationTool;
+import java.sql.Connection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Tag;
 import static org.jooq.impl.DSL.count;
 import static org.jooq.impl.DSL.field;
 import static org.jooq.impl.DSL.name;
@@ -419,6 +432,56 @@ class JooqTest {
                 .execute();
         assertEquals(List.of(5L, 10L), sql.nextvals(sequence, 2));
         assertEquals(0, sql.fetchCount(table(name("titles"))));
+    }
+
+    @Test
+    @Tag("slow")
+    @TarnDatabase(value = Library.class, driver = TarnDatabase.Driver.POSTGRESQL)
+    void generatesCode(Connection connection, @TempDir Path directory) throws Exception {
+        connection.createStatement().execute("""
+                CREATE TYPE mood AS ENUM ('sad', 'glad');
+                CREATE DOMAIN stars AS int CHECK (VALUE BETWEEN 1 AND 5);
+                CREATE SEQUENCE ticket INCREMENT 5;
+                CREATE TABLE review (
+                    id bigserial PRIMARY KEY, book int NOT NULL REFERENCES book ON DELETE CASCADE, mood mood,
+                    rating stars, tags text[], body jsonb, written timestamptz DEFAULT now(),
+                    words int CONSTRAINT positive CHECK (words > 0));
+                COMMENT ON TABLE review IS 'An opinion';
+                CREATE INDEX recent ON review (book, written DESC);
+                CREATE VIEW cheap AS SELECT title FROM book WHERE price < 5;
+                CREATE FUNCTION twice(n int) RETURNS int LANGUAGE sql AS 'SELECT 2 * n';
+                CREATE FUNCTION titles(s int) RETURNS TABLE (title text) LANGUAGE sql
+                    AS 'SELECT title::text FROM book WHERE shelf = s'
+                """);
+        GenerationTool tool = new GenerationTool();
+        tool.setConnection(connection);
+        tool.run(new Configuration()
+                .withLogging(Logging.WARN)
+                .withOnError(OnError.FAIL)
+                .withGenerator(new Generator()
+                        .withDatabase(new Database().withInputSchema("public"))
+                        .withTarget(new Target().withPackageName("db").withDirectory(directory.toString()))));
+
+        // The generator writes the same lines for PostgreSQL 18.
+        String expected = """
+                Domains|Domain<Integer> STARS
+                Indexes|{ Review.REVIEW.BOOK, Review.REVIEW.WRITTEN.desc() }
+                Keys|ForeignKey<ReviewRecord, BookRecord> REVIEW__REVIEW_BOOK_FKEY
+                Keys|UniqueKey<BookRecord> BOOK_TITLE_KEY
+                Sequences|Sequence<Long> TICKET
+                enums/Mood|glad("glad")
+                routines/Twice|Parameter<Integer> N
+                tables/Book|SQLDataType.INTEGER.nullable(false).identity(true)
+                tables/Book|SQLDataType.NUMERIC(6, 2)
+                tables/Cheap|TableField<CheapRecord, String> TITLE
+                tables/Review|DSL.comment("An opinion")
+                tables/Review|TableField<ReviewRecord, Mood> MOOD
+                tables/Review|TableField<ReviewRecord, String[]> TAGS
+                tables/Review|DSL.name("positive"), "((words > 0))"
+                tables/Titles|TableField<TitlesRecord, String> TITLE
+                """;
+        expected.lines().map(line -> line.split("\\|")).forEach(parts -> checks.add(() -> assertTrue(
+                Files.readString(directory.resolve("db/" + parts[0] + ".java")).contains(parts[1]), parts[1])));
     }
 
     @Test
