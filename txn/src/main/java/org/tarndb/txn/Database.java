@@ -3,7 +3,6 @@ package org.tarndb.txn;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -51,7 +50,6 @@ import org.tarndb.txn.view.VersionReadView;
 /** An open database: the entry point for transactions, backups and monitoring. Thread-safe. */
 public final class Database implements AutoCloseable {
     final DatabaseRuntime runtime;
-    private final AtomicLong lastSessionId = new AtomicLong();
     /** Cached so that readers of the same version share one view. */
     private volatile VersionReadView confirmedView;
 
@@ -210,7 +208,7 @@ public final class Database implements AutoCloseable {
         return runtime.context.locks.snapshot().stream()
                 .map(lock -> new LockStatus(
                         CatalogLocks.describe(runtime.pipeline.tip().catalog(), lock.key()),
-                        lock.key().kind(),
+                        lock.key(),
                         lock.mode(),
                         lock.owner(),
                         lock.granted(),
@@ -343,8 +341,8 @@ public final class Database implements AutoCloseable {
     }
 
     /** Creates the holder of a new session's advisory and table locks. */
-    public SessionLocks newSessionLocks() {
-        return new SessionLocks(runtime.context, lastSessionId.incrementAndGet());
+    public SessionLocks newSessionLocks(long sessionId) {
+        return new SessionLocks(runtime.context, sessionId);
     }
 
     /** Returns the counters of the sequences. */

@@ -12,8 +12,12 @@ import org.tarndb.txn.lock.LockOwner;
  * @param waitsFor the blocking owners; empty if the lock is granted
  */
 public record LockStatus(
-        String object, LockKey.Kind kind, LockMode mode, LockOwner owner, boolean granted, List<LockOwner> waitsFor) {
+        String object, LockKey key, LockMode mode, LockOwner owner, boolean granted, List<LockOwner> waitsFor) {
     public LockStatus {
         waitsFor = List.copyOf(waitsFor);
+    }
+
+    public LockKey.Kind kind() {
+        return key.kind();
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -151,9 +152,9 @@ public final class SessionLocks {
         return holder != null;
     }
 
-    /** Returns whether a lock owner is this session or one of its transactions. Thread-safe. */
-    public boolean includes(LockOwner owner) {
-        return owner.group() == leader;
+    /** Returns the ID of the session to which a lock owner belongs, or null if it has none, like a job. */
+    public static @Nullable Long sessionOf(LockOwner owner) {
+        return owner.group() instanceof Holder session ? session.id() : null;
     }
 
     public void releaseSessionLocks() {

@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +133,7 @@ final class Listener implements Server, Gateway {
                             Objects.requireNonNull(verifier).storedKey())) {
                 throw Scram.failure(user);
             }
+            Optional.ofNullable(transport.tls()).ifPresent(session::setTls);
             return session;
         } catch (RuntimeException | Error e) {
             onTerminate.accept(QueryProcessor.toError(e)); // Otherwise closing would supply the reason.

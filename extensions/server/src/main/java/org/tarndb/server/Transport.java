@@ -13,7 +13,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.server.protocol.MessageMemory;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
@@ -75,6 +77,11 @@ final class Transport implements AutoCloseable {
         layered = tls.accept(socket);
         input = layered.getInputStream();
         output = layered.getOutputStream();
+    }
+
+    @Nullable
+    SSLSession tls() {
+        return layered instanceof SSLSocket secure ? secure.getSession() : null;
     }
 
     boolean isEncrypted() {

@@ -63,8 +63,8 @@ public final class BindContext {
 
     private static final int MAX_INLINED_BODIES = 500;
 
-    /** The built-in function that PostgreSQL keeps in {@code information_schema}. */
-    static final String EXPAND_ARRAY = "_pg_expandarray";
+    /** The prefix of the built-in functions that PostgreSQL keeps in {@code information_schema}. */
+    private static final String HELPER_PREFIX = "_pg_";
 
     private final ParameterTypes parameters;
     private final boolean allowsParameters;
@@ -440,7 +440,7 @@ public final class BindContext {
     public String functionName(FunctionCall call) {
         QualifiedName schema = call.name().qualifier();
         String last = call.name().last().text();
-        if (schema == null || schema.last().text().equals(Catalog.PG_CATALOG) || last.equals(EXPAND_ARRAY)) {
+        if (schema == null || schema.last().text().equals(Catalog.PG_CATALOG) || isHelper(call.name())) {
             return last;
         }
         if (!isStoredSql()
@@ -455,11 +455,14 @@ public final class BindContext {
         return new ExtensionScope(names, storedCalls == null && root.isPartial ? object -> true : storedCalls);
     }
 
+    private static boolean isHelper(QualifiedName function) {
+        return function.last().text().startsWith(HELPER_PREFIX)
+                && function.texts().contains(Catalog.INFORMATION_SCHEMA);
+    }
+
     private static @Nullable String schemaOf(QualifiedName function) {
         QualifiedName schema = function.qualifier();
-        return schema == null || function.last().text().equals(EXPAND_ARRAY)
-                ? null
-                : schema.last().text();
+        return schema == null || isHelper(function) ? null : schema.last().text();
     }
 
     /** Returns the built-in functions and those of extensions that a name can denote. */

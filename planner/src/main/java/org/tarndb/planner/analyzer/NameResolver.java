@@ -189,11 +189,6 @@ public record NameResolver(Catalog catalog, SearchPath path) {
     /** Creates the error for an object that does not exist, with a hint if the name looks misspelled. */
     public TarnException undefined(QualifiedName name, ObjectKind kind) {
         ObjectName resolved = resolve(name);
-        if (resolved.name().startsWith("pg_")
-                && (name.isSimple() || resolved.schema().equals(Catalog.PG_CATALOG))) {
-            return StatementErrors.unsupported("system catalog \"" + name + "\"", name)
-                    .withHint("Tarn provides a read-only subset of pg_catalog.");
-        }
         List<String> candidates = catalog.objects().stream()
                 .map(SchemaObject::name)
                 .filter(other -> other.schema().equals(resolved.schema()))

@@ -2,6 +2,7 @@ package org.tarndb.planner.api;
 
 import java.util.List;
 import java.util.function.IntPredicate;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
@@ -27,6 +28,9 @@ public interface RemoteSession extends AutoCloseable {
 
     /** Returns the value of {@code pg_backend_pid()}. */
     int processId();
+
+    /** Records the encryption of the connection, for {@code pg_stat_ssl}. */
+    void setTls(SSLSession encryption);
 
     /** Sets the stream for COPY in binary format, or removes it. */
     void setBinaryCopy(@Nullable BinaryCopyStream stream);

@@ -17,7 +17,7 @@ public interface Definitions {
         }
 
         @Override
-        public String query(SchemaObject view, boolean pretty) {
+        public String query(SchemaObject view, boolean pretty, int wrap) {
             return Objects.requireNonNull(view.query()).text();
         }
 
@@ -41,7 +41,7 @@ public interface Definitions {
     String expression(String sql, @Nullable SchemaObject owner, @Nullable ColumnDef target, boolean pretty);
 
     /** Prints the query of a view or materialized view. */
-    String query(SchemaObject view, boolean pretty);
+    String query(SchemaObject view, boolean pretty, int wrap);
 
     /** Prints the unquoted body of a routine. */
     String body(RoutineDef routine);

@@ -35,6 +35,7 @@ import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -495,7 +496,9 @@ public final class PgObjects {
     }
 
     public static long userOid(long userId) {
-        return userId == UserDef.BUILT_IN.id() ? BUILT_IN_USER_OID : TypeOids.ofObject(userId);
+        return userId == UserDef.BUILT_IN.id()
+                ? BUILT_IN_USER_OID
+                : PredefinedRole.withId(userId) != null ? -userId : TypeOids.ofObject(userId);
     }
 
     /** Returns the comments on databases and roles. */
@@ -514,11 +517,15 @@ public final class PgObjects {
         return catalog;
     }
 
+    /** Returns the users and the predefined roles. */
+    public Stream<UserDef> roles() {
+        return Stream.concat(
+                catalog.access().users().stream(),
+                Stream.of(PredefinedRole.values()).map(PredefinedRole::user));
+    }
+
     public @Nullable UserDef user(long oid) {
-        return catalog.access().users().stream()
-                .filter(user -> userOid(user.id()) == oid)
-                .findFirst()
-                .orElse(null);
+        return roles().filter(user -> userOid(user.id()) == oid).findFirst().orElse(null);
     }
 
     /** Returns the ID of an object's owner. A null object stands for a system object. */

@@ -139,8 +139,10 @@ public record PgRelation(
     }
 
     /** Returns the query of a user's view or materialized view, or null. */
-    public @Nullable String query(Definitions definitions, boolean pretty) {
-        return index != null || object == null || object.query() == null ? null : definitions.query(object, pretty);
+    public @Nullable String query(Definitions definitions, boolean pretty, int wrap) {
+        return index != null || object == null || object.query() == null
+                ? null
+                : definitions.query(object, pretty, wrap);
     }
 
     public IndexDef requireIndex() {

@@ -63,11 +63,12 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
     }
 
     @Override
-    public String query(SchemaObject view, boolean pretty) {
+    public String query(SchemaObject view, boolean pretty, int wrap) {
         StoredSql stored = Objects.requireNonNull(view.query());
         Query query = (Query) new SqlParser().parse(stored.text());
         BindContext context = context(view);
         Output out = new Output(pretty, true);
+        out.wrap = wrap;
         List<String> labels = view.columns().stream().map(ColumnDef::name).toList();
         boolean printed = tryPrint(() -> context.inStoredSql(stored, () -> {
             new QueryCompilation(context, sources.get()).analyze(query);

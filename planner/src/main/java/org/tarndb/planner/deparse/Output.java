@@ -10,6 +10,12 @@ final class Output {
     private static final int LIMIT = 40;
 
     final boolean pretty;
+
+    /** The width at which select and FROM lists wrap. 0 puts each item on its own line, and a negative one never wraps. */
+    int wrap;
+
+    private boolean lastItemHadLines;
+
     private final boolean indents;
     int level;
     private StringBuilder text = new StringBuilder();
@@ -59,21 +65,26 @@ final class Output {
 
     /** Starts a line one step to the left of the current level. */
     Output clause(String keyword, int extra) {
+        lastItemHadLines = false;
         return line(keyword, -STEP, STEP, extra);
     }
 
-    /** Appends an item of a select or FROM list. Each item after the first starts a line. */
+    /** Appends an item of a select or FROM list. An item after the first may start a line. */
     void item(boolean first, Runnable printer) {
+        boolean afterLines = lastItemHadLines;
         StringBuilder outer = text;
         text = new StringBuilder();
         printer.run();
         String item = text.toString();
         text = outer;
-        if (item.startsWith("\n")) {
+        if (item.startsWith("\n") && wrap >= 0) {
             trim();
-        } else if (!first) {
+        } else if (!first
+                && wrap >= 0
+                && (afterLines || text.length() - text.lastIndexOf("\n") - 1 + item.length() > wrap)) {
             clause("", STEP / 2);
         }
+        lastItemHadLines = item.indexOf('\n', 1) > 0;
         add(item);
     }
 

@@ -2,12 +2,12 @@ package org.tarndb.planner.function;
 
 import java.net.InetSocketAddress;
 import java.time.Instant;
-import java.util.List;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.lock.LockOwner;
 
 /** A network connection as other sessions see it. Thread-safe. */
 public interface ClientConnection {
@@ -28,9 +28,9 @@ public interface ClientConnection {
     /** Returns the entry that the database had when the client connected. */
     DatabaseDef database();
 
-    /** Returns the kind of lock that the connection is waiting for, or null. */
+    /** Returns the encryption of the connection, or null. */
     @Nullable
-    String awaitedLock();
+    SSLSession tls();
 
     /** Returns the user that logged in. */
     String user();
@@ -41,15 +41,10 @@ public interface ClientConnection {
     /** Samples the current activity. The values may be slightly inconsistent with each other. */
     Activity activity();
 
-    /** Returns whether a lock owner belongs to this connection. */
-    boolean includes(LockOwner owner);
-
-    /** Returns the owners of the locks and lock requests that the connection is waiting for. */
-    List<LockOwner> blockers();
-
     /** Throws INSUFFICIENT_PRIVILEGE unless a user may cancel or terminate this connection. */
     default void requireSignalableBy(Authorizer user) {
-        if (!user.inherits(userId()) || new Authorizer(user.catalog(), userId()).isAdministrator()) {
+        if (!(user.inherits(userId()) || user.inherits(PredefinedRole.SIGNAL_BACKEND.id()))
+                || new Authorizer(user.catalog(), userId()).isAdministrator()) {
             user.requireAdministrator("signal the connections of other users");
         }
     }

@@ -3,6 +3,7 @@ package org.tarndb.planner.function;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
@@ -13,6 +14,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.LockStatus;
 import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.cluster.Cluster;
 
@@ -23,9 +25,26 @@ import org.tarndb.txn.cluster.Cluster;
 public interface SessionServices {
     SessionServices NONE = new SessionServices() {};
 
+    /** A row of {@code pg_prepared_statements}. */
+    record Prepared(
+            String name,
+            String sql,
+            Instant created,
+            boolean fromSql,
+            List<Long> parameterOids,
+            @Nullable List<Long> resultOids) {}
+
+    /** A row of {@code pg_cursors}. */
+    record Cursor(String name, String sql, Instant created, boolean holdable, boolean binary, boolean scrollable) {}
+
     /** Returns the current transaction ID, or null for an auto-commit query, which runs without a transaction. */
     default @Nullable String transactionId() {
         return null;
+    }
+
+    /** Returns the current transaction ID. An auto-commit query gets that of a new, empty transaction. */
+    default String requireTransactionId() {
+        throw noSession();
     }
 
     /**
@@ -97,6 +116,24 @@ public interface SessionServices {
     /** Returns the network connections to all databases of the server. */
     default Collection<ClientConnection> connections() {
         return List.of();
+    }
+
+    /** Returns the held and awaited locks of the server's open databases, by the OID of the database. */
+    default Map<Long, List<LockStatus>> lockStatuses() {
+        return Map.of();
+    }
+
+    default Collection<Prepared> preparedStatements() {
+        return List.of();
+    }
+
+    default Collection<Cursor> cursors() {
+        return List.of();
+    }
+
+    /** Returns the time at which the server opened its main database. */
+    default Instant startTime() {
+        throw noSession();
     }
 
     default SessionCatalog catalog() {

@@ -11,7 +11,7 @@ final class UnsupportedFunctions {
             "geometric types",
             "point|line|lseg|box|polygon|circle",
             "this PostgreSQL function",
-            "pg_\\w+|txid_\\w+|has_\\w+_privilege|to_reg\\w+|hashtext\\w*|parse_ident"
+            "pg_\\w+|txid_\\w+|has_\\w+_privilege|to_reg\\w+|hashtext\\w*"
                     + "|erfc?|l?gamma|array_(sample|shuffle)|timeofday|to_ascii",
             "the comparison of rows by their binary images",
             "\\*(=|<>|<=?|>=?)",

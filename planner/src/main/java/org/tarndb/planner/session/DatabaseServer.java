@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class DatabaseServer {
     final Map<Integer, ClientConnection> connections = new ConcurrentHashMap<>();
     final AtomicInteger lastProcessId = new AtomicInteger();
     final Runnable shutdown;
+    final Instant started;
 
     /** The read-only configuration parameters that describe the network server, if there is one. */
     volatile Map<String, String> parameters = Map.of();
@@ -36,6 +38,7 @@ final class DatabaseServer {
         this.main = main;
         this.databases = new Databases(database);
         this.shutdown = shutdown;
+        this.started = database.env().clock().now();
     }
 
     private SharedCatalog shared() {

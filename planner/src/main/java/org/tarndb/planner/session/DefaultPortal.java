@@ -199,6 +199,10 @@ final class DefaultPortal implements Portal {
         return rows;
     }
 
+    boolean isScrollable() {
+        return history != null;
+    }
+
     long position() {
         return position;
     }

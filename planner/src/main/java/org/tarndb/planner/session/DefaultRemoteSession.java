@@ -4,11 +4,11 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Rollback;
@@ -31,7 +31,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
-import org.tarndb.txn.lock.LockOwner;
 
 /** The implementation of {@link RemoteSession}. */
 final class DefaultRemoteSession implements RemoteSession, ClientConnection {
@@ -58,6 +57,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     private volatile @Nullable Instant transactionStart;
     private volatile @Nullable Instant queryStart;
     private volatile Instant idleStart;
+    private volatile @Nullable SSLSession tls;
 
     /** Whether a cancel request has arrived since the session was last idle. It also cancels later steps. */
     private volatile boolean cancelRequested;
@@ -162,7 +162,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         while (awaitsNewParameterTypes(statement)) {
             statement = prepare(sql, types, parameterOids);
         }
-        objects.add(name, statement);
+        objects.add(name, statement, sql, false);
         return statement;
     }
 
@@ -224,7 +224,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     public Portal bind(String name, NamedStatement statement, Parameters parameters, IntPredicate binaryColumns) {
         DefaultPortal portal = new DefaultPortal(
                 (DefaultNamedStatement) statement, parameters, binaryColumns, session.newCancellation());
-        objects.add(name, portal);
+        objects.add(name, portal, statement.sql(), false);
         return portal;
     }
 
@@ -352,27 +352,13 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     }
 
     @Override
-    public boolean includes(LockOwner owner) {
-        return transaction.locks().includes(owner);
+    public void setTls(SSLSession encryption) {
+        tls = encryption;
     }
 
     @Override
-    public List<LockOwner> blockers() {
-        return session.engine().database().lockStatuses().stream()
-                .filter(lock -> includes(lock.owner()))
-                .flatMap(lock -> lock.waitsFor().stream())
-                .toList();
-    }
-
-    @Override
-    public @Nullable String awaitedLock() {
-        return running == null
-                ? null
-                : session.engine().database().lockStatuses().stream()
-                        .filter(lock -> !lock.granted() && includes(lock.owner()))
-                        .map(lock -> lock.kind().name().toLowerCase(Locale.ROOT))
-                        .findFirst()
-                        .orElse(null);
+    public @Nullable SSLSession tls() {
+        return tls;
     }
 
     @Override

@@ -98,9 +98,10 @@ public final class DefaultSession implements Session {
         this.processId = engine.nextProcessId();
         this.notifications = new SessionNotifications(this, sessionCancellation);
         RetainedMemory.Account retained = engine.retainedMemory().newAccount();
-        this.objects = new SessionObjects(retained);
+        this.objects = new SessionObjects(retained, engine.database().env().clock());
         this.transaction = new SessionTransaction(
                 engine.database(),
+                processId,
                 retained,
                 new SessionRowEvaluator(
                         engine.checks(),

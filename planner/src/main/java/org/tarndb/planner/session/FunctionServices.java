@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.function.ClientConnection;
@@ -16,6 +17,8 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.LockStatus;
 import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.cluster.Cluster;
 
@@ -73,6 +76,35 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
+    public Map<Long, List<LockStatus>> lockStatuses() {
+        Map<Long, List<LockStatus>> locks = new TreeMap<>();
+        for (long oid : catalog.catalog().access().shared().databases().keySet()) {
+            Database database = oid == session.definition().oid()
+                    ? session.engine().database()
+                    : session.engine().server().databases.find(oid);
+            if (database != null) {
+                locks.put(oid, database.lockStatuses());
+            }
+        }
+        return locks;
+    }
+
+    @Override
+    public Collection<Prepared> preparedStatements() {
+        return session.objects().listStatements();
+    }
+
+    @Override
+    public Collection<Cursor> cursors() {
+        return session.objects().listCursors();
+    }
+
+    @Override
+    public Instant startTime() {
+        return session.engine().startTime();
+    }
+
+    @Override
     public DefaultSessionCatalog catalog() {
         return catalog;
     }
@@ -90,6 +122,11 @@ final class FunctionServices implements SessionServices {
     @Override
     public @Nullable String transactionId() {
         return session.transaction().currentId();
+    }
+
+    @Override
+    public String requireTransactionId() {
+        return session.transaction().requireId();
     }
 
     @Override

@@ -185,7 +185,8 @@ final class SessionCommands {
         Cancellation cancellation = planner.context().cancellation();
         DefaultNamedStatement query =
                 prepare(planner.session(), node.query(), planner.parsed().parameterTypes(), cancellation);
-        return Command.of(query.parameterTypes(), control -> new SessionCommands(control).declare(node, query));
+        String sql = planner.parsed().sql();
+        return Command.of(query.parameterTypes(), control -> new SessionCommands(control).declare(node, query, sql));
     }
 
     static CommandPlan planFetch(StatementPlanner planner, SessionStatement.Fetch node) {
@@ -197,11 +198,16 @@ final class SessionCommands {
                 commands -> commands.fetch(cursor, node));
     }
 
-    void prepare(SessionStatement.Prepare node) {
+    static CommandPlan planPrepare(StatementPlanner planner, SessionStatement.Prepare node) {
+        String sql = planner.parsed().sql();
+        return Command.of(control -> new SessionCommands(control).prepare(node, sql));
+    }
+
+    private void prepare(SessionStatement.Prepare node, String sql) {
         NameResolver names = new NameResolver(session.catalog(), session.searchPath());
         List<@Nullable SqlType> types = new ArrayList<>();
         node.types().forEach(type -> types.add(TypeNames.toSqlType(type, names).unconstrained()));
-        objects.add(node.name().text(), prepare(session, node.statement(), types, control.cancellation()));
+        objects.add(node.name().text(), prepare(session, node.statement(), types, control.cancellation()), sql, true);
     }
 
     private static DefaultNamedStatement prepare(
@@ -267,7 +273,7 @@ final class SessionCommands {
         }
     }
 
-    private void declare(SessionStatement.Declare node, DefaultNamedStatement query) {
+    private void declare(SessionStatement.Declare node, DefaultNamedStatement query, String sql) {
         boolean autoCommits = session.transaction().commitsEachStatement();
         if (autoCommits && !node.hold()) {
             throw new TarnException(
@@ -281,7 +287,7 @@ final class SessionCommands {
         if (node.hold()) {
             cursor.setLifetime(autoCommits ? Lifetime.UNTIL_CLOSED : Lifetime.UNTIL_ROLLBACK);
         }
-        objects.add(node.name().text(), cursor);
+        objects.add(node.name().text(), cursor, sql, true);
         try (Cancellation.Registration link = cursor.cancellation().follow(control.cancellation())) {
             cursor.run(true);
             if (autoCommits) {

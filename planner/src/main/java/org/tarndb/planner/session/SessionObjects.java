@@ -1,17 +1,24 @@
 package org.tarndb.planner.session;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.session.DefaultPortal.Lifetime;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
+import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TypeOids;
 
 /**
  * The named statements and portals of a session, which SQL and the protocol share. An unnamed one replaces its
@@ -24,6 +31,9 @@ final class SessionObjects {
     /** Smaller unnamed objects are not counted, so ordinary queries do not contend for the shared counter. */
     private static final long MIN_UNNAMED_BYTES = 64 << 10;
 
+    /** The command that created a named object. */
+    private record Origin(String sql, Instant time, boolean fromSql) {}
+
     private final Map<String, DefaultNamedStatement> statements = new HashMap<>();
     private final Map<String, DefaultPortal> portals = new HashMap<>();
     private @Nullable DefaultPortal unnamedPortal;
@@ -33,15 +43,18 @@ final class SessionObjects {
 
     private final RetainedMemory.Account retained;
     private final IdentityHashMap<Object, Footprint> reservations = new IdentityHashMap<>();
+    private final Clock clock;
+    private final IdentityHashMap<Object, Origin> origins = new IdentityHashMap<>();
     private long namedBytes;
     private long lastPortalNumber;
     private long lastGeneratedName;
 
-    SessionObjects(RetainedMemory.Account retained) {
+    SessionObjects(RetainedMemory.Account retained, Clock clock) {
+        this.clock = clock;
         this.retained = retained;
     }
 
-    void add(String name, DefaultNamedStatement statement) {
+    void add(String name, DefaultNamedStatement statement, String sql, boolean fromSql) {
         if (name.isEmpty()) {
             closeStatement(name);
         } else if (statements.containsKey(name)) {
@@ -50,6 +63,47 @@ final class SessionObjects {
         }
         reserve(name, statement, statement.footprint());
         statements.put(name, statement);
+        if (!name.isEmpty()) {
+            origins.put(statement, new Origin(sql, clock.now(), fromSql));
+        }
+    }
+
+    List<SessionServices.Prepared> listStatements() {
+        List<SessionServices.Prepared> list = new ArrayList<>();
+        statements.forEach((name, statement) -> {
+            Origin origin = origins.get(statement);
+            if (origin != null) {
+                list.add(new SessionServices.Prepared(
+                        name,
+                        origin.sql,
+                        origin.time,
+                        origin.fromSql,
+                        IntStream.range(0, statement.parameterTypes().size())
+                                .mapToObj(i -> (long) statement.parameterOid(i))
+                                .toList(),
+                        !statement.returnsRows()
+                                ? null
+                                : statement.columns().stream()
+                                        .map(column -> (long) TypeOids.of(column.type()))
+                                        .toList()));
+            }
+        });
+        return list;
+    }
+
+    List<SessionServices.Cursor> listCursors() {
+        List<SessionServices.Cursor> list = new ArrayList<>();
+        portals.forEach((name, portal) -> {
+            Origin origin = Objects.requireNonNull(origins.get(portal));
+            list.add(new SessionServices.Cursor(
+                    name,
+                    origin.sql,
+                    origin.time,
+                    portal.lifetime() != Lifetime.UNTIL_TRANSACTION_END,
+                    origin.fromSql && portal.isBinary(0),
+                    portal.isScrollable()));
+        });
+        return list;
     }
 
     DefaultNamedStatement statement(String name) {
@@ -74,7 +128,7 @@ final class SessionObjects {
                 .forEach(this::closeStatement);
     }
 
-    void add(String name, DefaultPortal portal) {
+    void add(String name, DefaultPortal portal, String sql, boolean fromSql) {
         if (name.isEmpty()) {
             closePortal(name);
             reserve(name, portal, portal.footprint());
@@ -87,6 +141,7 @@ final class SessionObjects {
         reserve(name, portal, portal.footprint());
         portal.setNumber(++lastPortalNumber);
         portals.put(name, portal);
+        origins.put(portal, new Origin(sql, clock.now(), fromSql));
     }
 
     DefaultPortal portal(String name) {
@@ -214,6 +269,7 @@ final class SessionObjects {
     }
 
     private void release(String name, Object object) {
+        origins.remove(object);
         Footprint size = reservations.remove(object);
         if (size != null) {
             retained.release(size);

@@ -111,6 +111,7 @@ final class SessionTransaction {
      */
     SessionTransaction(
             Database database,
+            int processId,
             RetainedMemory.Account retained,
             RowEvaluator rowEvaluator,
             Consumer<Cancellation> deferredTriggers,
@@ -120,7 +121,7 @@ final class SessionTransaction {
         this.retained = retained;
         this.database = database;
         this.rowEvaluator = rowEvaluator;
-        this.locks = database.newSessionLocks();
+        this.locks = database.newSessionLocks(processId);
     }
 
     ReadConsistency consistency() {
@@ -617,6 +618,16 @@ final class SessionTransaction {
             return null;
         }
         return transaction.discloseId().toString();
+    }
+
+    String requireId() {
+        String id = currentId();
+        if (id == null) {
+            Transaction empty = beginNew();
+            id = empty.discloseId().toString();
+            empty.commit();
+        }
+        return id;
     }
 
     String status(String id) {

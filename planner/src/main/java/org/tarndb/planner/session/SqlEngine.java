@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +146,10 @@ public final class SqlEngine implements AutoCloseable {
     /** Returns the read-only configuration parameters that describe the server, if there is one. */
     Map<String, String> serverParameters() {
         return shared.parameters;
+    }
+
+    Instant startTime() {
+        return shared.started;
     }
 
     int nextProcessId() {

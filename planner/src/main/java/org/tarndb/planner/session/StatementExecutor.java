@@ -927,7 +927,7 @@ final class StatementExecutor {
                     column -> false,
                     session.newCancellation());
             String key = name == null || name.isEmpty() ? session.objects().newPortalName() : name;
-            session.objects().add(key, portal);
+            session.objects().add(key, portal, prepared.sql(), true);
             try (Cancellation.Registration link = portal.cancellation().follow(caller.cancellation())) {
                 Rows rows = Objects.requireNonNull(call(
                                 () -> prepared,

@@ -123,6 +123,7 @@ import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.security.StatementRules;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -214,7 +215,7 @@ final class StatementTable {
                 run(SessionCommands::set));
         define(SetSchema.class, "SET", ANY_USER, run(SessionCommands::setSchema));
         define(ShowVariable.class, "SHOW", ANY_USER, plan(CommandPlanner::show));
-        define(Prepare.class, "PREPARE", ANY_USER, run(SessionCommands::prepare));
+        define(Prepare.class, "PREPARE", ANY_USER, SessionCommands::planPrepare);
         define(Execute.class, "EXECUTE", CHECKED_WHEN_RUN, SessionCommands::planExecute);
         Function<Deallocate, String> deallocate = node -> node.name() == null ? "DEALLOCATE ALL" : "DEALLOCATE";
         define(Deallocate.class, deallocate, ANY_USER, run(SessionCommands::deallocate));
@@ -385,7 +386,11 @@ final class StatementTable {
         define(
                 Checkpoint.class,
                 "CHECKPOINT",
-                administer,
+                (rules, node) -> {
+                    if (!rules.user().inherits(PredefinedRole.CHECKPOINT.id())) {
+                        administer.check(rules, node);
+                    }
+                },
                 plan(node -> Command.of(session -> session.database().checkpoint())));
         define(Backup.class, node -> node.kind().command(), administer, plan(BackupPlanner::plan));
         define(Shutdown.class, "SHUTDOWN", administer, run(SessionCommands::shutdown));

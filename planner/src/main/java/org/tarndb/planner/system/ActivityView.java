@@ -2,16 +2,22 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.type.Inet;
+import org.tarndb.txn.SessionLocks;
 
-/** The view {@code pg_stat_activity}, which lists the network connections. */
+/** The views {@code pg_stat_activity} and {@code pg_stat_ssl}, which list the network connections. */
 final class ActivityView {
 
     /**
@@ -55,17 +61,35 @@ final class ActivityView {
                 .timestamp("state_change", restricted(b -> b.activity.stateChange()));
     }
 
+    static ViewBuilder<?> encryption() {
+        return view("pg_stat_ssl", scan -> list(scan.services()))
+                .column("pid", b -> b.connection.processId())
+                .column("ssl", restricted(b -> b.connection.tls() != null))
+                .column("version", restricted(ViewBuilder.optional(b -> b.connection.tls(), SSLSession::getProtocol)))
+                .column("cipher", restricted(ViewBuilder.optional(b -> b.connection.tls(), SSLSession::getCipherSuite)))
+                .column(
+                        "bits",
+                        restricted(ViewBuilder.optional(
+                                b -> b.connection.tls(),
+                                (SSLSession tls) -> tls.getCipherSuite().contains("_128_") ? 128 : 256)));
+    }
+
     private static ViewBuilder.Property<Backend> restricted(ViewBuilder.Property<Backend> property) {
         return backend -> backend.visible ? property.of(backend) : null;
     }
 
     private static Stream<Backend> list(SessionServices reader) {
         Authorizer user = reader.authorizer();
+        Map<Long, String> waits = new HashMap<>();
+        reader.lockStatuses().values().stream()
+                .flatMap(List::stream)
+                .filter(lock -> !lock.granted())
+                .forEach(lock -> waits.put(SessionLocks.sessionOf(lock.owner()), SessionViews.lockType(lock)));
         return reader.connections().stream()
                 .map(connection -> new Backend(
                         connection,
                         connection.activity(),
-                        connection.awaitedLock(),
-                        user.inherits(connection.userId())));
+                        waits.get((long) connection.processId()),
+                        user.inherits(connection.userId()) || user.inherits(PredefinedRole.READ_ALL_STATS.id())));
     }
 }

@@ -1,11 +1,8 @@
 package org.tarndb.planner.system;
 
-import org.tarndb.storage.catalog.StoredSql;
-import org.tarndb.planner.catalog.PgRelation;
 import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
 import static org.tarndb.storage.type.SqlType.BIGINT;
-import static org.tarndb.storage.type.SqlType.INTEGER;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -22,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.SystemRelation;
+import org.tarndb.planner.catalog.TypeFacet;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
@@ -40,6 +39,7 @@ import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.UserDef;
@@ -220,7 +220,7 @@ public final class InformationSchema {
                 .column(
                         "view_definition",
                         (view, scan) -> scan.services().authorizer().owns(ObjectAddress.of(view))
-                                ? scan.definitions().query(view, false)
+                                ? scan.definitions().query(view, false, 0)
                                 : null)
                 .text("check_option", view -> view.checkOption().name())
                 .column("is_updatable varchar", InformationSchema::isUpdatable)
@@ -271,7 +271,9 @@ public final class InformationSchema {
         return view("sequences", scan -> scan.visible(SequenceDef.class).filter(s -> !s.isIdentityIn(scan.catalog())))
                 .name("sequence", SequenceDef::name)
                 .text("data_type", s -> s.options().type().toString())
-                .column("numeric_precision", s -> numericPrecision(s.options().type()))
+                .column(
+                        "numeric_precision",
+                        s -> TypeFacet.NUMERIC_PRECISION.of(s.options().type()))
                 .text("start_value", s -> Long.toString(s.options().start()))
                 .text("increment", s -> Long.toString(s.options().increment()))
                 .text("maximum_value", s -> Long.toString(s.options().max()))
@@ -322,8 +324,8 @@ public final class InformationSchema {
 
     private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
         // A system relation has the columns of a read-only view. Its query is never read.
-        Stream<ViewDef> system = systemRelations(scan)
-                .map(relation -> new ViewDef(0, relation.name(), relation.columns(), NO_QUERY));
+        Stream<ViewDef> system =
+                systemRelations(scan).map(relation -> new ViewDef(0, relation.name(), relation.columns(), NO_QUERY));
         return listColumns(
                 Stream.concat(scan.visible(SchemaObject.class).filter(InformationSchema::isListed), system), scan);
     }
@@ -380,6 +382,9 @@ public final class InformationSchema {
             DomainDef.Use domain = underlyingDomain(found);
             return domain == null || domain.array() ? found.type() : SqlType.UNKNOWN;
         });
+        for (TypeFacet facet : TypeFacet.values()) {
+            view.column(facet.name().toLowerCase(Locale.ROOT), optional(type, facet::of));
+        }
         return view.column("data_type", item -> {
                     DomainDef.Use underlying = underlyingDomain(column.apply(item));
                     return (underlying != null && !underlying.array())
@@ -387,44 +392,13 @@ public final class InformationSchema {
                             ? "USER-DEFINED"
                             : dataType(type.apply(item));
                 })
-                .column(
-                        "character_maximum_length int4",
-                        optional(type, t -> t.kind().isCharacter() || t.kind().isBitString() ? precision(t) : null))
-                .column(
-                        "character_octet_length",
-                        optional(
-                                type,
-                                t -> !t.kind().isCharacter()
-                                                || !t.unconstrained().equals(SqlType.of(t.kind()))
-                                        ? null
-                                        : precision(t) == null ? 1L << 30 : 4L * t.precision()))
                 .name(
                         "collation",
                         item -> Collation.of(type.apply(item)).isAscii()
                                 ? new ObjectName(
                                         Catalog.PG_CATALOG,
                                         Collation.of(type.apply(item)).sqlName())
-                                : null)
-                .column(
-                        "interval_type",
-                        optional(
-                                type,
-                                t -> t.kind() == TypeKind.INTERVAL && t.scale() != 0
-                                        ? t.toString()
-                                                .substring("interval ".length())
-                                                .toUpperCase(Locale.ROOT)
-                                        : null))
-                .column("numeric_precision int4", optional(type, InformationSchema::numericPrecision))
-                .column("numeric_precision_radix int4", optional(type, InformationSchema::radix))
-                .column(
-                        "numeric_scale int4",
-                        optional(
-                                type,
-                                t -> (t.kind().isInteger() && !t.equals(SqlType.OID))
-                                                || (t.kind() == TypeKind.DECIMAL && precision(t) != null)
-                                        ? t.scale()
-                                        : null))
-                .column("datetime_precision int4", optional(type, InformationSchema::datetimePrecision));
+                                : null);
     }
 
     static String dataType(SqlType type) {
@@ -461,35 +435,6 @@ public final class InformationSchema {
                                         ? added.name().schema()
                                         : Catalog.PG_CATALOG,
                 column.type().shortName());
-    }
-
-    private static @Nullable Integer precision(SqlType type) {
-        return type.precision() == SqlType.UNSPECIFIED || type.kind() == TypeKind.TEXT ? null : type.precision();
-    }
-
-    private static @Nullable Integer numericPrecision(SqlType type) {
-        return switch (type.kind()) {
-            case SMALLINT -> 16;
-            case INTEGER -> 32;
-            case BIGINT -> type.equals(SqlType.OID) ? null : 64;
-            case REAL -> 24;
-            case DOUBLE_PRECISION -> 53;
-            case DECIMAL -> precision(type);
-            default -> null;
-        };
-    }
-
-    private static @Nullable Integer radix(SqlType type) {
-        return type.kind().isNumeric() && !type.equals(SqlType.OID)
-                ? Integer.valueOf(type.kind() == TypeKind.DECIMAL ? 10 : 2)
-                : null;
-    }
-
-    private static @Nullable Long datetimePrecision(SqlType type) {
-        if (type.kind().hasFractionalSeconds()) {
-            return (long) (type.precision() == SqlType.UNSPECIFIED ? SqlType.MAX_TIME_PRECISION : type.precision());
-        }
-        return type.kind() == TypeKind.DATE ? Long.valueOf(0) : null;
     }
 
     private static ViewBuilder<?> indexes() {

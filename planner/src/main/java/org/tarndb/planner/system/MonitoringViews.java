@@ -6,8 +6,10 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -23,6 +25,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.TypeOids;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseStatus;
@@ -34,6 +37,7 @@ import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.cluster.NodeStatus;
 import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.history.HistoryStatus;
+import org.tarndb.txn.job.JobKind;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.NodeProgress;
 import org.tarndb.txn.lock.LockOwner;
@@ -99,6 +103,7 @@ final class MonitoringViews {
                 limbo(),
                 cluster(),
                 database(),
+                indexProgress(),
                 ActivityView.create());
     }
 
@@ -255,6 +260,27 @@ final class MonitoringViews {
                 .bigint("latch_p99_micros", job -> job.metrics().latchP99Nanos() / NANOS_PER_MICRO)
                 .bigint("longest_latch_micros", job -> job.metrics().longestLatchNanos() / NANOS_PER_MICRO)
                 .error(JobStatus::failure);
+    }
+
+    private ViewBuilder<?> indexProgress() {
+        return view(
+                        "pg_stat_progress_create_index",
+                        scan -> listJobs(scan)
+                                .filter(job -> !job.isEnded()
+                                        && Set.of(JobKind.INDEX, JobKind.REINDEX, JobKind.UNIQUE_CONSTRAINT)
+                                                .contains(job.kind())))
+                .column(
+                        "datid",
+                        (job, scan) -> scan.catalog().access().database().oid())
+                .catalogName("datname", job -> true)
+                .column("relid", job -> TypeOids.ofObject(job.tableId()))
+                .column("index_relid", job -> TypeOids.ofObject(job.indexId()))
+                .column(
+                        "command",
+                        job -> (job.kind() == JobKind.REINDEX ? "REINDEX" : "CREATE INDEX") + " CONCURRENTLY")
+                .column("phase", job -> displayName(job.phase()).toLowerCase(Locale.ROOT))
+                .column("tuples_total", JobStatus::rowsTotal)
+                .column("tuples_done", JobStatus::rowsDone);
     }
 
     /** Returns the jobs on the tables that the user owns. */

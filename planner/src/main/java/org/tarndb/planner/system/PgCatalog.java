@@ -1,5 +1,9 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.storage.type.TimeZones;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.PredefinedRole;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.time.ZoneId;
@@ -32,6 +36,8 @@ import org.tarndb.storage.type.RegconfigType;
 
 /** The views of {@code pg_catalog}. This class defines those that describe the database as a whole. */
 final class PgCatalog {
+    private static final long PG_DATABASE_OID = 1262;
+
     static final Map<String, VirtualTable> VIEWS = new TreeMap<>();
 
     static {
@@ -43,13 +49,14 @@ final class PgCatalog {
                                 memberships(),
                                 roles("pg_roles"),
                                 roles("pg_authid"),
-                                timeZones(),
+                                timeZones(), timeZoneAbbreviations(), sharedDependencies(),
                                 accessMethods(),
                                 settings(),
                                 descriptions(),
                                 sharedDescriptions(),
                                 TriggerViews.pgTrigger()),
                         OperatorViews.all(),
+ SessionViews.all(),
                         textSearchViews(),
                         PgRelationViews.all(),
                         PgConstraintViews.all(),
@@ -62,7 +69,7 @@ final class PgCatalog {
         VIEWS.computeIfPresent("pg_authid", (name, view) -> view.forAdministrators());
         SystemRelation.all().stream()
                 .filter(relation ->
-                        relation.name().startsWith("pg_") && !relation.name().equals("pg_stat_activity"))
+                        relation.name().matches("pg_(?!stat_activity|stat_progress_create_index).*"))
                 .forEach(relation -> VIEWS.computeIfAbsent(relation.name(), ViewBuilder::empty));
     }
 
@@ -145,7 +152,7 @@ final class PgCatalog {
     }
 
     private static ViewBuilder<?> memberships() {
-        return view("pg_auth_members", scan -> scan.objects().catalog().access().shared().memberships().stream())
+        return view("pg_auth_members", scan -> Stream.concat(PredefinedRole.MEMBERSHIPS.stream(), scan.objects().catalog().access().shared().memberships().stream()))
                 .column(
                         "oid",
                         grant -> Integer.toUnsignedLong(
@@ -160,7 +167,7 @@ final class PgCatalog {
     }
 
     private static ViewBuilder<?> roles(String name) {
-        return view(name, PgCatalog::users)
+        return view(name, scan -> scan.objects().roles())
                 .column("rolname", UserDef::name)
                 .column("rolsuper", UserDef::administrator)
                 .column("rolinherit", user -> !user.noInherit())
@@ -169,6 +176,36 @@ final class PgCatalog {
                 .column("rolcanlogin", UserDef::canLogIn)
                 .column("rolconfig", user -> config(user.settingsIn(0)))
                 .column("oid", user -> PgObjects.userOid(user.id()));
+    }
+
+    /** Lists the owners and grantees of the databases and of this database's objects, except for built-in roles. */
+    private static ViewBuilder<?> sharedDependencies() {
+        record Use(ObjectAddress object, PgObjects.Location location, long user) {}
+        return view("pg_shdepend", scan -> {
+                    AccessControl access = scan.catalog().access();
+                    return access.users().stream().filter(user -> !user.isBuiltIn())
+                            .flatMap(user -> access.dependentsOf(user.id()).stream()
+                                    .flatMap(object -> Stream.ofNullable(object.kind() == ObjectKind.DATABASE
+                                                    ? new PgObjects.Location(PG_DATABASE_OID, Objects.requireNonNull(access.database(object)).oid(), 0)
+                                                    : scan.objects().locate(object))
+                                            .map(location -> new Use(object, location, user.id()))));
+                })
+                .column("dbid", (use, scan) -> use.object.kind() == ObjectKind.DATABASE ? 0 : scan.catalog().access().database().oid())
+                .column("classid", use -> use.location.classOid())
+                .column("objid", use -> use.location.oid())
+                .column("refobjid", use -> PgObjects.userOid(use.user))
+                .column("deptype", (use, scan) -> scan.catalog().access().acl(use.object).owner() == use.user ? 'o' : 'a');
+    }
+
+    private static ViewBuilder<?> timeZoneAbbreviations() {
+        return view("pg_timezone_abbrevs", scan -> TimeZones.abbreviations().entrySet().stream())
+                .column("abbrev", entry -> entry.getKey().toUpperCase(Locale.ROOT))
+                .column("utc_offset", (entry, scan) -> offset(scan.context().statementTime().atZone(entry.getValue())))
+                .column("is_dst", entry -> entry.getKey().matches(".*dt|bst|[cem]es[tz]|wetdst"));
+    }
+
+    private static Interval offset(ZonedDateTime time) {
+        return new Interval(0, 0, TimeUnit.SECONDS.toMicros(time.getOffset().getTotalSeconds()));
     }
 
     private static ViewBuilder<?> timeZones() {
@@ -182,10 +219,7 @@ final class PgCatalog {
                         "abbrev",
                         time -> TimeZone.getTimeZone(time.getZone())
                                 .getDisplayName(isSummer(time), TimeZone.SHORT, Locale.US))
-                .column(
-                        "utc_offset",
-                        time -> new Interval(
-                                0, 0, TimeUnit.SECONDS.toMicros(time.getOffset().getTotalSeconds())))
+.column("utc_offset", PgCatalog::offset)
                 .column("is_dst", PgCatalog::isSummer);
     }
 

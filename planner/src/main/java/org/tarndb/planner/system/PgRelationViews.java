@@ -80,6 +80,8 @@ final class PgRelationViews {
                     default -> 0L;
                 })
                 .column("relfilenode", r -> r.kind() == 'v' || r.kind() == 'c' ? 0 : r.oid())
+                .column("relfrozenxid", r -> r.kind() == 'r' || r.kind() == 'm' ? "3" : "0")
+                .column("relminmxid", r -> r.kind() == 'r' || r.kind() == 'm' ? "1" : "0")
                 .column("relhasrules", r -> r.kind() == 'v' || r.kind() == 'm')
                 .column("reltuples", PgRelationViews::rowCount)
                 .column("relhasindex", PgRelationViews::hasIndex)
@@ -219,14 +221,14 @@ final class PgRelationViews {
     }
 
     private static ViewBuilder<?> views() {
-        return listOf("view", 'v').column("definition", (view, scan) -> view.query(scan.definitions(), false));
+        return listOf("view", 'v').column("definition", (view, scan) -> view.query(scan.definitions(), false, 0));
     }
 
     private static ViewBuilder<?> materializedViews() {
         return listOf("matview", 'm')
                 .column("hasindexes", PgRelationViews::hasIndex)
                 .column("ispopulated", r -> r.table().isPopulated())
-                .column("definition", (view, scan) -> view.query(scan.definitions(), false));
+                .column("definition", (view, scan) -> view.query(scan.definitions(), false, 0));
     }
 
     private static SequenceOptions optionsOf(PgRelation sequence) {

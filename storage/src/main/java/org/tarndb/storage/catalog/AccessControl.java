@@ -56,13 +56,14 @@ public final class AccessControl {
         return shared.databases().get(address.part() == 0 ? databaseOid : address.part());
     }
 
-    /** Returns all users in creation order. */
+    /** Returns all users in creation order, without the predefined roles. */
     public List<UserDef> users() {
         return List.copyOf(shared.users().values());
     }
 
     public @Nullable UserDef user(long id) {
-        return shared.users().get(id);
+        PredefinedRole role = PredefinedRole.withId(id);
+        return role == null ? shared.users().get(id) : role.user();
     }
 
     public @Nullable UserDef user(String name) {
@@ -71,7 +72,11 @@ public final class AccessControl {
                 return user;
             }
         }
-        return null;
+        return Stream.of(PredefinedRole.values())
+                .map(PredefinedRole::user)
+                .filter(role -> role.name().equals(name))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Looks up a user, or throws UNDEFINED_OBJECT. */
@@ -85,7 +90,7 @@ public final class AccessControl {
 
     /** Returns the name of a user that an access control list refers to. */
     public String nameOf(long userId) {
-        return Objects.requireNonNull(shared.users().get(userId)).name();
+        return Objects.requireNonNull(user(userId)).name();
     }
 
     long highestUserId() {

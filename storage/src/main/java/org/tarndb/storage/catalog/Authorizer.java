@@ -55,7 +55,12 @@ public record Authorizer(Catalog catalog, long userId) {
 
     public boolean has(ObjectAddress address, Privilege privilege) {
         boolean exists = userId == UserDef.PUBLIC_ID || catalog.access().user(userId) != null;
-        return isAdministrator() || (exists && catalog.access().acl(address).allows(inheritedRoles(), privilege));
+        if (!exists || isAdministrator()) {
+            return exists;
+        }
+        Set<Long> roles = inheritedRoles();
+        return catalog.access().acl(address).allows(roles, privilege)
+                || PredefinedRole.allows(roles, address.kind(), privilege);
     }
 
     public boolean has(SchemaObject object, Privilege privilege) {

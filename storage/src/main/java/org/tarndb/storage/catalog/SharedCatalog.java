@@ -59,7 +59,7 @@ public record SharedCatalog(
 
     /** Returns a user, followed by the roles to which a chain of matching memberships leads, nearest first. */
     public Set<Long> rolesOf(long userId, Predicate<Membership> followed) {
-        if (memberships.isEmpty()) {
+        if (memberships.isEmpty() && userId != PredefinedRole.MONITOR.id()) {
             return Set.of(userId);
         }
         Set<Long> roles = new LinkedHashSet<>(List.of(userId));
@@ -71,6 +71,9 @@ public record SharedCatalog(
                 }
             }
             members = reached;
+        }
+        if (roles.contains(PredefinedRole.MONITOR.id())) {
+            PredefinedRole.MEMBERSHIPS.forEach(grant -> roles.add(grant.role()));
         }
         return roles;
     }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -69,6 +70,11 @@ public final class TimeZones {
     private static final Map<String, String> REGIONS = regions();
 
     private TimeZones() {}
+
+    /** Returns the zone of each abbreviation, which is in lower case. */
+    public static Map<String, ZoneId> abbreviations() {
+        return new TreeMap<>(ABBREVIATIONS);
+    }
 
     /** Parses a list in which each entry is a zone followed by its abbreviations. */
     private static Map<String, ZoneId> table(String text) {

@@ -1,18 +1,5 @@
 package org.tarndb.interop;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.jooq.meta.jaxb.Target;
-import org.jooq.meta.jaxb.Database;
-import org.jooq.meta.jaxb.Generator;
-import org.jooq.meta.jaxb.OnError;
-import org.jooq.meta.jaxb.Logging;
-import org.jooq.meta.jaxb.Configuration;
-import org.jooq.codegen.GenerationTool;
-import java.sql.Connection;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
 import static org.jooq.impl.DSL.count;
 import static org.jooq.impl.DSL.field;
 import static org.jooq.impl.DSL.name;
@@ -23,9 +10,13 @@ import static org.jooq.impl.DSL.val;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.Date;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -49,19 +40,28 @@ import org.jooq.ResultQuery;
 import org.jooq.SQLDialect;
 import org.jooq.Sequence;
 import org.jooq.Table;
+import org.jooq.codegen.GenerationTool;
 import org.jooq.conf.Settings;
 import org.jooq.conf.StatementType;
 import org.jooq.exception.IntegrityConstraintViolationException;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
+import org.jooq.meta.jaxb.Configuration;
+import org.jooq.meta.jaxb.Database;
+import org.jooq.meta.jaxb.Generator;
+import org.jooq.meta.jaxb.Logging;
+import org.jooq.meta.jaxb.OnError;
+import org.jooq.meta.jaxb.Target;
 import org.jooq.types.DayToSecond;
 import org.jooq.types.YearToMonth;
 import org.jooq.types.YearToSecond;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.junit.DatabaseSetup;
 import org.tarndb.junit.TarnDatabase;
 
@@ -480,8 +480,12 @@ class JooqTest {
                 tables/Review|DSL.name("positive"), "((words > 0))"
                 tables/Titles|TableField<TitlesRecord, String> TITLE
                 """;
-        expected.lines().map(line -> line.split("\\|")).forEach(parts -> checks.add(() -> assertTrue(
-                Files.readString(directory.resolve("db/" + parts[0] + ".java")).contains(parts[1]), parts[1])));
+        expected.lines()
+                .map(line -> line.split("\\|"))
+                .forEach(parts -> checks.add(() -> assertTrue(
+                        Files.readString(directory.resolve("db/" + parts[0] + ".java"))
+                                .contains(parts[1]),
+                        parts[1])));
     }
 
     @Test

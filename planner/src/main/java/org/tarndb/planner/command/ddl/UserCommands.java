@@ -17,6 +17,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Membership;
+import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -31,11 +32,16 @@ public final class UserCommands {
 
     /** Returns the ID of a named user, or of CURRENT_USER, CURRENT_ROLE or SESSION_USER. */
     static long resolve(DdlContext ddl, Identifier name) {
-        return switch (name.quoted() ? "" : name.text()) {
+        long id = switch (name.quoted() ? "" : name.text()) {
             case "current_user", "current_role" -> ddl.session().authorizer().userId();
             case "session_user" -> sessionUser(ddl);
             default -> ddl.catalog().access().requireUser(name.text()).id();
         };
+        PredefinedRole role = PredefinedRole.withId(id);
+        if (role != null && !role.isImplemented()) {
+            throw StatementErrors.unsupported("predefined role \"" + name + "\"", name);
+        }
+        return id;
     }
 
     private static long sessionUser(DdlContext ddl) {
@@ -115,6 +121,9 @@ public final class UserCommands {
 
     public static void alter(DdlContext ddl, AlterUser node) {
         long id = resolve(ddl, node.name());
+        if (PredefinedRole.withId(id) != null) {
+            throw new TarnException(ErrorCode.RESERVED_NAME, "role name \"" + node.name() + "\" is reserved");
+        }
         UserOptions options = node.options();
         // The checks run under the lock, because the role may be about to become a superuser.
         ddl.schema().access().alterUser(id, user -> {
@@ -199,10 +208,12 @@ public final class UserCommands {
     }
 
     static long requireNotBuiltIn(long id) {
-        if (id == UserDef.BUILT_IN.id()) {
+        PredefinedRole role = PredefinedRole.withId(id);
+        if (id == UserDef.BUILT_IN.id() || role != null) {
             throw new TarnException(
                     ErrorCode.DEPENDENT_OBJECTS,
-                    "role \"" + UserDef.BUILT_IN + "\" is required by the database system");
+                    "role \"" + (role == null ? UserDef.BUILT_IN : role.user())
+                            + "\" is required by the database system");
         }
         return id;
     }

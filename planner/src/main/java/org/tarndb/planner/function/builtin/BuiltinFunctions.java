@@ -38,6 +38,7 @@ public final class BuiltinFunctions {
             new RangeFunctions(),
             new SeriesFunctions(),
             new ObjectFunctions(),
+            new InformationFunctions(),
             new PrivilegeFunctions(),
             new AdvisoryLockFunctions());
 

@@ -1,11 +1,11 @@
 package org.tarndb.planner.function.builtin;
 
 import java.net.InetSocketAddress;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.Declarations;
@@ -13,8 +13,9 @@ import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Inet;
-import org.tarndb.txn.lock.LockOwner;
+import org.tarndb.txn.SessionLocks;
 
 /** Functions that identify, notify, cancel and terminate connections. */
 final class ConnectionFunctions implements FunctionLibrary {
@@ -42,6 +43,11 @@ final class ConnectionFunctions implements FunctionLibrary {
         d.scalar("pg_backend_pid() -> integer", "ID of this session.", a ->
                         (long) SystemFunctions.services(a).processId())
                 .stable();
+        d.scalar(
+                        "pg_postmaster_start_time pg_conf_load_time() -> timestamptz",
+                        "Time at which the main database was opened.",
+                        a -> DateTimes.toMicros(SystemFunctions.services(a).startTime()))
+                .stable();
         declareEndpoint(d, "client", ClientConnection.Activity::client);
         declareEndpoint(d, "server", ClientConnection.Activity::server);
         d.scalar(
@@ -56,7 +62,7 @@ final class ConnectionFunctions implements FunctionLibrary {
                 .volatileResult();
         d.scalar(
                         "pg_blocking_pids(pid integer) -> integer[]",
-                        "Network connections whose locks a network connection is waiting for.",
+                        "Sessions whose locks a session is waiting for.",
                         ConnectionFunctions::blockingPids)
                 .volatileResult();
         d.scalar(
@@ -90,14 +96,12 @@ final class ConnectionFunctions implements FunctionLibrary {
     }
 
     private static List<Long> blockingPids(Arguments a) {
-        Collection<ClientConnection> connections = SystemFunctions.services(a).connections();
-        List<LockOwner> blockers = connections.stream()
-                .filter(connection -> connection.processId() == a.integer(0))
-                .flatMap(connection -> connection.blockers().stream())
-                .toList();
-        return connections.stream()
-                .filter(connection -> blockers.stream().anyMatch(connection::includes))
-                .map(connection -> (long) connection.processId())
+        return SystemFunctions.services(a).lockStatuses().values().stream()
+                .flatMap(List::stream)
+                .filter(lock -> a.value(0).equals(SessionLocks.sessionOf(lock.owner())))
+                .flatMap(lock -> lock.waitsFor().stream())
+                .flatMap(owner -> Stream.ofNullable(SessionLocks.sessionOf(owner)))
+                .distinct()
                 .sorted()
                 .toList();
     }

@@ -242,7 +242,12 @@ final class ObjectFunctions implements FunctionLibrary {
                 d,
                 "pg_get_viewdef(regclass, pretty boolean = false) -> text",
                 "Query of a view.",
-                a -> relation(a, 0).map(view -> view.query(definitions(a), a.bool(1))));
+                a -> relation(a, 0).map(view -> view.query(definitions(a), a.bool(1), 0)));
+        lookup(
+                d,
+                "pg_get_viewdef(regclass, wrap integer) -> text",
+                "The same in pretty form, with lists wrapped at a width.",
+                a -> relation(a, 0).map(view -> view.query(definitions(a), true, (int) a.integer(1))));
         lookup(
                 d,
                 "pg_get_serial_sequence(regclass, column_name text) -> text",
@@ -387,6 +392,28 @@ final class ObjectFunctions implements FunctionLibrary {
                 a -> relation(a, 0).map(relation -> size(a, relation)));
         lookup(
                 d,
+                "pg_relation_size(regclass, fork text) -> bigint",
+                "The same for `main`, and 0 for PostgreSQL's other forks.",
+                a -> {
+                    if (!a.text(1).matches("main|fsm|vm|init")) {
+                        throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid fork name");
+                    }
+                    return relation(a, 0).map(relation -> a.text(1).equals("main") ? size(a, relation) : 0L);
+                });
+        lookup(
+                d,
+                "pg_tablespace_size(T) -> bigint for text, oid",
+                "Estimated bytes of all databases for `pg_default`.",
+                a -> {
+                    if (!a.print(0).matches("pg_default|pg_global|166[34]")) {
+                        throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "tablespace", a.value(0));
+                    }
+                    return Optional.of(objects(a).catalog().access().shared().databases().values().stream()
+                            .mapToLong(database -> a.print(0).matches("pg_default|1663") ? size(a, database) : 0)
+                            .sum());
+                });
+        lookup(
+                d,
                 "pg_indexes_size(regclass) -> bigint",
                 "Estimated bytes of a table's indexes.",
                 a -> relation(a, 0).map(table -> indexesSize(a, table)));
@@ -406,16 +433,35 @@ final class ObjectFunctions implements FunctionLibrary {
     private static void absentFeatures(Declarations d) {
         lookup(
                 d,
-                "pg_get_ruledef(oid [, pretty boolean]) -> text; pg_get_statisticsobjdef pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_partition_constraintdef(oid) -> text; pg_statistics_obj_is_visible(oid) -> boolean",
+                "pg_get_ruledef(oid [, pretty boolean]) -> text; pg_get_statisticsobjdef pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_partition_constraintdef(oid) -> text"
+                        + "; pg_statistics_obj_is_visible(oid) -> boolean; pg_get_statisticsobjdef_expressions(oid) -> text[]"
+                        + "; pg_partition_root(regclass) -> regclass; pg_column_compression(any) -> text; pg_current_logfile([text]) -> text; pg_collation_actual_version pg_database_collation_actual_version(oid) -> text",
                 "Always null.",
                 a -> Optional.empty());
+        d.scalar(
+                "pg_jit_available pg_numa_available() -> boolean; row_security_active(regclass) -> boolean",
+                "Always false.",
+                a -> false);
+        d.scalar(
+                        "pg_stat_clear_snapshot pg_stat_force_next_flush pg_stat_reset() -> void",
+                        "Does nothing: no statistics are collected.",
+                        a -> "")
+                .volatileResult();
+        d.scalar(
+                "age mxid_age(xid) -> integer",
+                "0 for a normal ID: rows never need freezing.",
+                a -> a.text(0).equals("0") ? (long) Integer.MAX_VALUE : 0L);
+        d.scalar(
+                "pg_safe_snapshot_blocking_pids(integer) -> integer[]",
+                "Empty: taking a snapshot never waits.",
+                a -> List.of());
         d.scalar("pg_tablespace_location(oid) -> text", "An empty string.", a -> "");
         d.scalar(
                 "pg_relation_is_publishable(regclass) -> boolean",
                 "False: there is no logical replication.",
                 a -> false);
         d.setReturning(
-                "pg_partition_ancestors(regclass) -> table(relid regclass)",
+                "pg_partition_ancestors(regclass) -> table(relid regclass); pg_partition_tree(regclass) -> table(relid regclass, parentrelid regclass, isleaf boolean, level integer)",
                 "No rows.",
                 a -> Collections.emptyIterator());
         d.setReturning(
@@ -445,7 +491,7 @@ final class ObjectFunctions implements FunctionLibrary {
                 objects(a).relation(a.value(index) instanceof NamedOid named ? named.oid() : a.integer(index)));
     }
 
-    private static Optional<PgType> type(Arguments a) {
+    static Optional<PgType> type(Arguments a) {
         return Optional.ofNullable(objects(a).type(a.integer(0)));
     }
 

@@ -3,9 +3,11 @@ package org.tarndb.planner.function.builtin;
 import static org.tarndb.planner.function.builtin.ObjectFunctions.lookup;
 import static org.tarndb.planner.function.builtin.ObjectFunctions.objects;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -93,7 +95,20 @@ final class PrivilegeFunctions implements FunctionLibrary {
                                 .flatMap(item -> explode(a, String.valueOf(item)))
                                 .iterator())
                 .stable();
-        d.scalar(signatures("has_type_privilege", "text, oid"), "True: every user may use types.", a -> true);
+        d.scalar(
+                signatures("has_type_privilege has_language_privilege", "text, oid"),
+                "True: every user may use types and languages.",
+                a -> true);
+        d.scalar(
+                        signatures("has_tablespace_privilege", "text, oid"),
+                        "True for an administrator.",
+                        a -> user(a).isAdministrator())
+                .stable();
+        d.scalar(
+                        "makeaclitem(grantee oid, grantor oid, privileges text, is_grantable boolean) -> aclitem",
+                        "An entry of a list of privileges.",
+                        PrivilegeFunctions::makeItem)
+                .stable();
         d.scalar(
                         signatures("pg_has_role", "text, oid"),
                         "Whether a user has MEMBER, USAGE, SET or the ADMIN option of a role.",
@@ -108,12 +123,31 @@ final class PrivilegeFunctions implements FunctionLibrary {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized object type abbreviation: " + a.text(0));
         }
-        UserDef user = objects(a).user(a.integer(1));
-        String owner = user == null ? Long.toString(a.integer(1)) : objects(a).aclName(user.id());
+        String owner = aclName(a, 1);
         return Stream.of("=" + letters[0], owner + "=" + letters[1])
                 .filter(item -> !item.endsWith("="))
                 .map(item -> item + "/" + owner)
                 .toList();
+    }
+
+    private static String aclName(Arguments a, int index) {
+        UserDef user = objects(a).user(a.integer(index));
+        return user == null ? Long.toString(a.integer(index)) : objects(a).aclName(user.id());
+    }
+
+    private static String makeItem(Arguments a) {
+        Set<Privilege> privileges = EnumSet.noneOf(Privilege.class);
+        for (String item : TextFunctions.lower(a.text(2)).split(",", -1)) {
+            privileges.add(Optional.ofNullable(Privilege.find(item.strip())).orElseThrow(() -> unrecognized(item)));
+        }
+        return privileges.stream()
+                .map(privilege -> privilege.letter() + (a.bool(3) ? "*" : ""))
+                .collect(Collectors.joining("", (a.integer(0) == 0 ? "" : aclName(a, 0)) + "=", "/" + aclName(a, 1)));
+    }
+
+    private static TarnException unrecognized(String privilege) {
+        return new TarnException(
+                ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized privilege type: \"" + privilege.strip() + "\"");
     }
 
     private static Stream<@Nullable Object[]> explode(Arguments a, String item) {
@@ -211,9 +245,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
                 case "usage" -> user.inherits(role);
                 case "set" -> user.canSet(role);
                 case "*" -> user.administers(role);
-                default ->
-                    throw new TarnException(
-                            ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized privilege type: \"" + item.strip() + "\"");
+                default -> throw unrecognized(item);
             };
         }
         return result;
@@ -259,8 +291,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
         for (String item : Collation.lower(a.text(a.count() - 1)).split(",", -1)) {
             Privilege privilege = Privilege.find(item.replace(GRANT_OPTION, "").strip());
             if (privilege == null || !kind.privileges().contains(privilege)) {
-                throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized privilege type: \"" + item.strip() + "\"");
+                throw unrecognized(item);
             }
             result |= object == null
                     ? privilege == Privilege.SELECT

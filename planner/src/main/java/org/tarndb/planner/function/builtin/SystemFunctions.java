@@ -107,6 +107,11 @@ final class SystemFunctions implements FunctionLibrary {
         d.scalar("pg_sleep(seconds float8) -> void", "Waits.", a -> sleep(a, a.real(0)))
                 .volatileResult();
         d.scalar(
+                        "pg_sleep_until(timestamptz) -> void",
+                        "Waits.",
+                        a -> sleep(a, (a.integer(0) - (double) clockTime(a)) / 1e6))
+                .volatileResult();
+        d.scalar(
                         "pg_sleep_for(interval) -> void",
                         "Waits.",
                         a -> sleep(a, a.interval(0).toMicros() / 1e6))

@@ -1,0 +1,231 @@
+package org.tarndb.planner.function.builtin;
+
+import static org.tarndb.planner.function.builtin.ObjectFunctions.lookup;
+import static org.tarndb.planner.function.builtin.ObjectFunctions.names;
+import static org.tarndb.planner.function.builtin.ObjectFunctions.objects;
+import static org.tarndb.planner.function.builtin.ObjectFunctions.relation;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.catalog.SystemRelation;
+import org.tarndb.planner.catalog.TypeFacet;
+import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.FunctionLibrary;
+import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.IndexMethod;
+import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.OidAlias;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
+import org.tarndb.txn.status.TransactionId;
+
+/** The helper functions of {@code information_schema}, and the functions on types, indexes and transaction numbers. */
+final class InformationFunctions implements FunctionLibrary {
+    private static final Pattern SIZE = Pattern.compile(
+            "(?i)\\s*([-+]?(?:\\d{1,99}\\.?\\d{0,99}|\\.\\d{1,99})(?:e[-+]?\\d{1,3})?)\\s*(bytes|[kmgtp]?b)?\\s*");
+
+    /** The bits of a {@code txid} that hold the number within the epoch. */
+    private static final int NUMBER_BITS = 40;
+
+    @Override
+    public void declare(Declarations d) {
+        types(d);
+        indexes(d);
+        d.scalar("nameconcatoid(name, oid) -> name", "A routine's specific name.", a -> {
+            String suffix = "_" + a.integer(1);
+            return Identifier.truncate(a.text(0), Identifier.MAX_BYTES - suffix.length()) + suffix;
+        });
+        d.scalar("parse_ident(text) -> text[]", "Parts of a qualified name.", a -> {
+            List<String> parts = Identifiers.split(a.text(0), '.');
+            if (parts == null
+                    || parts.isEmpty()
+                    || !a.text(0)
+                            .replaceAll("(\"[^\"]*+\")++", "x")
+                            .matches("\\s*+[\\pL_][\\pL\\w$]*+\\s*+(\\.\\s*+[\\pL_][\\pL\\w$]*+\\s*+)*+")) {
+                throw new TarnException(
+                        ErrorCode.INVALID_PARAMETER_VALUE, "string is not a valid identifier: \"" + a.text(0) + "\"");
+            }
+            return parts;
+        });
+        d.scalar("pg_size_bytes(text) -> bigint", "Converts a size with a unit to bytes.", a -> bytes(a.text(0)));
+        lookup(
+                d,
+                "pg_relation_filenode(regclass) -> oid",
+                "The `relfilenode` of a relation.",
+                a -> relation(a, 0)
+                        .filter(relation -> "vc".indexOf(relation.kind()) < 0)
+                        .map(PgRelation::oid));
+        lookup(
+                d,
+                "pg_sequence_last_value(regclass) -> bigint",
+                "Last value of a sequence, or null if it is unused.",
+                a -> relation(a, 0)
+                        .filter(relation -> relation.kind() == 'S')
+                        .map(PgRelation::object)
+                        .map(sequence -> SystemFunctions.services(a).catalog().lastValue(sequence.id())));
+        d.scalar("txid_current() -> bigint", "ID of the current transaction as an increasing number.", a -> {
+                    TransactionId id =
+                            TransactionId.parse(SystemFunctions.services(a).requireTransactionId());
+                    return (id.epoch() << NUMBER_BITS) + id.number();
+                })
+                .stable();
+        lookup(
+                d,
+                "txid_status(bigint) -> text",
+                "`committed`, `aborted`, `in progress`, or null if it is unknown.",
+                a -> Optional.of(SystemFunctions.services(a)
+                                .transactionStatus(
+                                        (a.integer(0) >> NUMBER_BITS) + "-" + a.integer(0) % (1L << NUMBER_BITS)))
+                        .filter(status -> !status.equals("unknown"))
+                        .map(status -> status.replace("rolled back", "aborted")));
+    }
+
+    private static void types(Declarations d) {
+        for (TypeFacet facet : TypeFacet.values()) {
+            String column = facet.name().toLowerCase(Locale.ROOT);
+            lookup(
+                    d,
+                    "_pg_" + column.replace("character", "char").replace("maximum", "max")
+                            + "(type oid, modifier integer) -> "
+                            + (facet == TypeFacet.INTERVAL_TYPE ? "text" : "integer"),
+                    "The `" + column + "` of a type.",
+                    a -> Optional.ofNullable(TypeOids.builtin((int) a.integer(0)))
+                            .map(type -> facet.of(TypeOids.withModifier(type, (int) a.integer(1))))
+                            .map(value -> value instanceof Integer number ? (Object) number.longValue() : value));
+        }
+        lookup(
+                d,
+                "_pg_truetypid(attribute any, type any) -> oid",
+                "Type of a column, or the base type of its domain.",
+                a -> underlying(a, "atttypid", "typbasetype"));
+        lookup(
+                d,
+                "_pg_truetypmod(attribute any, type any) -> integer",
+                "Modifier of that type.",
+                a -> underlying(a, "atttypmod", "typtypmod"));
+        lookup(
+                d,
+                "pg_basetype(regtype) -> regtype",
+                "Base type of a domain, or else the type itself.",
+                a -> Optional.ofNullable(objects(a).type(((NamedOid) a.value(0)).oid()))
+                        .map(type -> new OidCasts(OidAlias.REGTYPE, names(a))
+                                .require(type.domain() == null ? type.oid() : TypeOids.of(type.type()))));
+        lookup(
+                d,
+                "to_regtypemod(text) -> integer",
+                "Modifier in the name of a type.",
+                a -> Optional.ofNullable(names(a).findType(a.text(0))).map(found -> {
+                    SqlType type = BuiltinTypes.parse(a.text(0).strip());
+                    return type == null ? -1L : TypeOids.modifier(type);
+                }));
+    }
+
+    /** Reads a field of a row of {@code pg_attribute}, or of a row of {@code pg_type} if that is a domain. */
+    private static Optional<Object> underlying(Arguments a, String ofColumn, String ofDomain) {
+        return field(a, 1, "pg_type", "typtype").equals(Optional.of("d"))
+                ? field(a, 1, "pg_type", ofDomain)
+                : field(a, 0, "pg_attribute", ofColumn);
+    }
+
+    private static Optional<Object> field(Arguments a, int index, String view, String name) {
+        List<SystemRelation.Column> columns =
+                Objects.requireNonNull(SystemRelation.find(view)).columns();
+        if (a.type(index).kind() != TypeKind.ROW
+                || !a.type(index)
+                        .fieldTypes()
+                        .equals(columns.stream()
+                                .map(SystemRelation.Column::type)
+                                .toList())) {
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_FUNCTION, "argument " + (index + 1) + " must be a row of " + view);
+        }
+        return Optional.ofNullable(((List<?>) a.value(index))
+                .get(columns.stream().map(SystemRelation.Column::name).toList().indexOf(name)));
+    }
+
+    private static void indexes(Declarations d) {
+        lookup(
+                d,
+                "_pg_index_position(index oid, column_number smallint) -> integer",
+                "Position of a column in an index.",
+                a -> index(a).flatMap(index -> {
+                    List<Integer> ordinals = PgRelation.ordinals(index.requireIndex());
+                    return IntStream.range(0, ordinals.size())
+                            .filter(i ->
+                                    (ordinals.get(i) < 0 ? 0 : index.table().columnNumber(ordinals.get(i)))
+                                            == a.integer(1))
+                            .mapToObj(i -> i + 1L)
+                            .findFirst();
+                }));
+        lookup(
+                d,
+                "pg_get_replica_identity_index(regclass) -> regclass",
+                "Index of the primary key.",
+                a -> relation(a, 0)
+                        .filter(table -> table.kind() == 'r')
+                        .flatMap(table -> objects(a)
+                                .withOid(table.oid())
+                                .relations('i')
+                                .filter(PgRelation::isPrimaryKey)
+                                .findAny())
+                        .map(index -> new OidCasts(OidAlias.REGCLASS, names(a)).require(index.oid())));
+        lookup(
+                d,
+                "pg_index_column_has_property(regclass, position integer, property text) -> boolean",
+                "Whether a column of an index has a property, such as `desc`.",
+                a -> index(a).filter(index -> a.integer(1) >= 1
+                                && a.integer(1) <= index.columns().size())
+                        .map(index -> hasProperty(
+                                index.requireIndex().shape(), (int) a.integer(1) - 1, TextFunctions.lower(a.text(2)))));
+    }
+
+    private static Optional<PgRelation> index(Arguments a) {
+        return relation(a, 0).filter(relation -> relation.index() != null);
+    }
+
+    private static @Nullable Boolean hasProperty(IndexShape shape, int position, String property) {
+        boolean ordered = shape.method() == IndexMethod.BTREE;
+        IndexColumn key = position < shape.columns().size() ? shape.columns().get(position) : null;
+        return switch (property) {
+            case "asc", "desc" -> key == null ? null : ordered && key.descending() == property.equals("desc");
+            case "nulls_first", "nulls_last" ->
+                key == null ? null : ordered && key.nullsFirst() == property.equals("nulls_first");
+            case "orderable" -> ordered && key != null;
+            case "search_array", "search_nulls" -> key == null ? null : ordered;
+            case "returnable" -> ordered;
+            case "distance_orderable" -> false;
+            default -> null;
+        };
+    }
+
+    private static long bytes(String text) {
+        Matcher size = SIZE.matcher(text);
+        if (!size.matches()) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid size: \"" + text + "\"");
+        }
+        int power = size.group(2) == null
+                ? 0
+                : "bkmgtp".indexOf(Character.toLowerCase(size.group(2).charAt(0)));
+        return (Long) Casts.cast(
+                new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(1L << (10 * power))),
+                SqlType.of(TypeKind.DECIMAL),
+                SqlType.BIGINT);
+    }
+}
