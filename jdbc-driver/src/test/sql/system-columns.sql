@@ -88,3 +88,47 @@ SELECT (pg_identify_object(classid, objid, 0)).* FROM pg_depend WHERE refobjid =
 --> table constraint|public|NULL|keyed_pkey on public.keyed
 SELECT '23 25'::oidvector::regtype[], '{keyed,NULL}'::regclass[], ARRAY['int4']::regtype[];
 --> [0:1]={integer,text}|{keyed,NULL}|{integer}
+-- RETURNING shows the address at which the row can then be found.
+RESET ROLE;
+CREATE TABLE heap (n int UNIQUE);
+CREATE TABLE pair (a int, b text, PRIMARY KEY (a, b));
+CREATE TABLE seen (address text);
+WITH w AS (INSERT INTO heap VALUES (1), (2) RETURNING ctid) INSERT INTO seen TABLE w;
+--> COUNT 2
+WITH w AS (INSERT INTO heap VALUES (2), (3) ON CONFLICT (n) DO UPDATE SET n = 4 RETURNING heap.ctid::text) INSERT INTO seen TABLE w;
+--> COUNT 2
+WITH w AS (INSERT INTO heap VALUES (7) ON CONFLICT DO NOTHING RETURNING ctid::text) INSERT INTO seen TABLE w;
+--> COUNT 1
+INSERT INTO heap VALUES (5), (6);
+--> COUNT 2
+WITH w AS (UPDATE heap SET n = 50 WHERE n = 5 RETURNING ctid::text) INSERT INTO seen TABLE w;
+--> COUNT 1
+SELECT n FROM heap WHERE ctid IN (SELECT address::tid FROM seen) ORDER BY n;
+--> 1
+--> 3
+--> 4
+--> 7
+--> 50
+DELETE FROM heap WHERE n = 50 RETURNING ctid::text IN (TABLE seen);
+--> true
+TRUNCATE seen;
+INSERT INTO pair SELECT g % 3, g FROM generate_series(1, 500) g;
+--> COUNT 500
+WITH w AS (UPDATE pair SET b = 'x' WHERE b = '7' RETURNING ctid::text) INSERT INTO seen TABLE w;
+--> COUNT 1
+WITH w AS (MERGE INTO pair USING (VALUES ('8'), ('y')) v (k) ON b = k WHEN MATCHED THEN UPDATE SET a = 9
+    WHEN NOT MATCHED THEN INSERT VALUES (5, k) RETURNING pair.ctid::text) INSERT INTO seen TABLE w;
+--> COUNT 2
+SELECT * FROM pair WHERE ctid = ANY (ARRAY(SELECT address::tid FROM seen)) ORDER BY a DESC, b DESC;
+--> 9|8
+--> 5|y
+--> 1|x
+SELECT a, b FROM seen JOIN pair ON pair.ctid = address::tid AND a > 1 ORDER BY a;
+--> 5|y
+--> 9|8
+SELECT count(*) FROM pair WHERE ctid IN ('(0,0)', '(4000000,1)', NULL);
+--> 0
+DELETE FROM pair WHERE ctid IN (SELECT ctid FROM pair WHERE a = 0 LIMIT 10);
+--> COUNT 10
+SELECT count(*) FROM pair;
+--> 491

@@ -75,9 +75,7 @@ ALTER TABLE wrapped RENAME a TO b;
 SET TIME ZONE 'Europe/Istanbul';
 SELECT to_char(TIMESTAMPTZ '2010-01-01', 'TZ');
 --> ERROR 0A000
-TABLE pg_locks;
---> ERROR 0A000
-TABLE pg_shdepend;
+GRANT pg_read_server_files TO CURRENT_USER;
 --> ERROR 0A000
 
 CREATE TABLE with_xmax (id int);

@@ -92,6 +92,8 @@ public final class RowWriter {
     /** The rows of a bulk insert that are not in the write set yet. */
     private WriteSet.@Nullable Editor bulk;
 
+    private byte @Nullable [] insertedKey;
+
     private @Nullable TableDef bulkTable;
     /** Null until the statement runs a nested statement. */
     private @Nullable NestedChanges nested;
@@ -108,12 +110,18 @@ public final class RowWriter {
         return statement.values().get(table, row, ordinal);
     }
 
+    /** Returns the key of the last {@link #insert}, or null. */
+    public byte @Nullable [] insertedKey() {
+        return insertedKey;
+    }
+
     /** Inserts a row encoded in the table's layout. Assigns a row ID if the table has no primary key. */
     public void insert(TableDef table, byte[] row) {
         TableDef current = lockTable(table);
         byte[] key = current.hasPrimaryKey()
                 ? current.keyCodec().keyOf(current.layout(), row)
                 : KeyCodec.ROW_ID.encode(transaction.context().nextRowId(table.id()));
+        insertedKey = key;
         if (hasForeignKeys(current)) {
             foreignKeys().beforeInsert(current, key, row);
         }

@@ -42,7 +42,7 @@ import org.tarndb.storage.testkit.PostgresServer;
 class CatalogComparisonTest {
     private static final String RELATIONS = """
             SELECT nspname || '.' || relname FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
-            WHERE nspname IN ('pg_catalog', 'information_schema') AND relname !~ '^(tarn_|_pg_|index)' ORDER BY 1""";
+            WHERE nspname IN ('pg_catalog', 'information_schema') AND relkind IN ('r', 'v') ORDER BY 1""";
 
     /** A name for each OID, because the servers assign different ones. */
     private static final String NAMES = """
@@ -62,6 +62,12 @@ class CatalogComparisonTest {
     /** The known differences: the key types of indexes other than B-trees, and redundant dependencies. */
     private static final Pattern KNOWN = Pattern.compile("pg_catalog.(pg_attribute: (documents|hashed|words)\\|"
             + "|pg_depend: pg_(attrdef.*type small|type.type small.*positive|class.computed.0.pg_class.parent.1))");
+
+    /** The relations that PostgreSQL fills with descriptions of its implementation, and that are empty in Tarn. */
+    private static final Pattern INTERNAL =
+            Pattern.compile(".*\\.(sql_(features|parts)|pg_(amop|amproc|aios|backend_memory_contexts|config|conversion"
+                    + "|file_settings|hba_file_rules|init_privs|rules|shmem_allocations(_numa)?|stat_(io|slru)|statistic|stats|ts_template"
+                    + "|stat(io)?_(xact_)?sys_(tables|indexes)))");
 
     private static final List<String> DEFINITIONS = List.of(
             "SELECT pg_get_expr(adbin, adrelid, $1) FROM pg_attrdef",
@@ -83,7 +89,7 @@ class CatalogComparisonTest {
         server = new TestServer();
         tarn = server.connect("preferQueryMode=simple");
         postgres = DriverManager.getConnection(createDatabase("features") + "&preferQueryMode=simple");
-        List<String> relations = rows(tarn, RELATIONS, Map.of());
+        List<String> relations = rows(postgres, RELATIONS, Map.of());
         // Dumps contain the schema public only where it differs from PostgreSQL's initial one.
         TestServer.run(postgres, "ALTER SCHEMA public OWNER TO postgres; COMMENT ON SCHEMA public IS NULL");
         for (Connection connection : List.of(tarn, postgres)) {
@@ -131,7 +137,12 @@ class CatalogComparisonTest {
         }
         Map<String, List<String>> contents = new TreeMap<>();
         for (String relation : relations) {
-            boolean statistics = relation.matches(".*pg_(stat(io)?_.*|timezone_names|settings)");
+            if (INTERNAL.matcher(relation).matches()) {
+                contents.put(relation, new ArrayList<>());
+                continue;
+            }
+            boolean statistics =
+                    relation.matches(".*pg_(stat(io)?_.*|timezone_.*|settings|locks|cursors|prepared_statements)");
             String columns = !statistics
                     ? "*"
                     : relation.endsWith("_tables")
@@ -198,7 +209,22 @@ class CatalogComparisonTest {
             report.append(compare(relation, """
                     SELECT attnum, attname, coalesce(nullif(typbasetype, 0), atttypid)::regtype
                     FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
-                    WHERE attrelid = '%s'::regclass AND attrelid::regclass::text !~ '^pg_stats' AND attname <> 'attmissingval'""".formatted(relation)));
+                    WHERE attrelid = '%s'::regclass AND attrelid::regclass::text !~ '^pg_stat(s|istic)' AND attname <> 'attmissingval'""".formatted(relation)));
+        }
+        assertEquals("", report.toString());
+    }
+
+    @Test
+    void relationsWithRowsInPostgresHaveRows() throws SQLException {
+        StringBuilder report = new StringBuilder();
+        for (String relation : added.get(tarn).keySet()) {
+            String query = "SELECT 1 FROM " + relation + " LIMIT 1";
+            // Only PostgreSQL lists the locks and the portal of the query itself.
+            if (rows(tarn, query, Map.of()).isEmpty()
+                    && !INTERNAL.matcher(relation).matches()
+                    && !relation.matches(".*pg_(locks|cursors|shdescription)")) {
+                report.append(compare(relation, query));
+            }
         }
         assertEquals("", report.toString());
     }

@@ -96,7 +96,7 @@ public final class RowScope implements Scope {
 
     private int width;
 
-    private @Nullable OutputColumn systemColumn;
+    private final List<OutputColumn> systemColumns = new ArrayList<>();
 
     /** Creates the scope of one table row, in which a column's index is its ordinal. */
     public static RowScope of(TableDef table, @Nullable Identifier alias) {
@@ -347,15 +347,15 @@ public final class RowScope implements Scope {
     }
 
     /** Makes a system column of the first item available to this scope, but not to its subqueries or to {@code *}. */
-    public void setSystemColumn(OutputColumn column) {
-        systemColumn = column;
+    public void addSystemColumn(OutputColumn column) {
+        systemColumns.add(column);
     }
 
     @Nullable
     OutputColumn systemColumn(QualifiedName name) {
         QualifiedName qualifier = name.qualifier();
+        OutputColumn systemColumn = find(systemColumns, name.last());
         return systemColumn != null
-                        && name.last().text().equals(systemColumn.label())
                         && (qualifier == null || relations.get(0).matches(qualifier))
                         && find(relations.get(0).columns, name.last()) == null
                 ? systemColumn

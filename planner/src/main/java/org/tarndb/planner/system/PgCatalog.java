@@ -1,9 +1,5 @@
 package org.tarndb.planner.system;
 
-import org.tarndb.storage.type.TimeZones;
-import org.tarndb.storage.catalog.ObjectKind;
-import org.tarndb.storage.catalog.AccessControl;
-import org.tarndb.storage.catalog.PredefinedRole;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.time.ZoneId;
@@ -25,14 +21,18 @@ import org.tarndb.planner.function.search.Dictionary;
 import org.tarndb.planner.function.search.TextParser;
 import org.tarndb.planner.function.search.TokenType;
 import org.tarndb.planner.system.ViewBuilder.Key;
+import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.RegconfigType;
+import org.tarndb.storage.type.TimeZones;
 
 /** The views of {@code pg_catalog}. This class defines those that describe the database as a whole. */
 final class PgCatalog {
@@ -49,14 +49,16 @@ final class PgCatalog {
                                 memberships(),
                                 roles("pg_roles"),
                                 roles("pg_authid"),
-                                timeZones(), timeZoneAbbreviations(), sharedDependencies(),
+                                timeZones(),
+                                timeZoneAbbreviations(),
+                                sharedDependencies(),
                                 accessMethods(),
                                 settings(),
                                 descriptions(),
                                 sharedDescriptions(),
                                 TriggerViews.pgTrigger()),
                         OperatorViews.all(),
- SessionViews.all(),
+                        SessionViews.all(),
                         textSearchViews(),
                         PgRelationViews.all(),
                         PgConstraintViews.all(),
@@ -68,8 +70,7 @@ final class PgCatalog {
                 .forEach(view -> VIEWS.put(view.name(), view));
         VIEWS.computeIfPresent("pg_authid", (name, view) -> view.forAdministrators());
         SystemRelation.all().stream()
-                .filter(relation ->
-                        relation.name().matches("pg_(?!stat_activity|stat_progress_create_index).*"))
+                .filter(relation -> relation.name().matches("pg_(?!stat_activity|stat_progress_create_index).*"))
                 .forEach(relation -> VIEWS.computeIfAbsent(relation.name(), ViewBuilder::empty));
     }
 
@@ -152,7 +153,11 @@ final class PgCatalog {
     }
 
     private static ViewBuilder<?> memberships() {
-        return view("pg_auth_members", scan -> Stream.concat(PredefinedRole.MEMBERSHIPS.stream(), scan.objects().catalog().access().shared().memberships().stream()))
+        return view(
+                        "pg_auth_members",
+                        scan -> Stream.concat(
+                                PredefinedRole.MEMBERSHIPS.stream(),
+                                scan.objects().catalog().access().shared().memberships().stream()))
                 .column(
                         "oid",
                         grant -> Integer.toUnsignedLong(
@@ -183,24 +188,38 @@ final class PgCatalog {
         record Use(ObjectAddress object, PgObjects.Location location, long user) {}
         return view("pg_shdepend", scan -> {
                     AccessControl access = scan.catalog().access();
-                    return access.users().stream().filter(user -> !user.isBuiltIn())
+                    return access.users().stream()
+                            .filter(user -> !user.isBuiltIn())
                             .flatMap(user -> access.dependentsOf(user.id()).stream()
-                                    .flatMap(object -> Stream.ofNullable(object.kind() == ObjectKind.DATABASE
-                                                    ? new PgObjects.Location(PG_DATABASE_OID, Objects.requireNonNull(access.database(object)).oid(), 0)
-                                                    : scan.objects().locate(object))
+                                    .flatMap(object -> Stream.ofNullable(
+                                                    object.kind() == ObjectKind.DATABASE
+                                                            ? new PgObjects.Location(
+                                                                    PG_DATABASE_OID,
+                                                                    Objects.requireNonNull(access.database(object))
+                                                                            .oid(),
+                                                                    0)
+                                                            : scan.objects().locate(object))
                                             .map(location -> new Use(object, location, user.id()))));
                 })
-                .column("dbid", (use, scan) -> use.object.kind() == ObjectKind.DATABASE ? 0 : scan.catalog().access().database().oid())
+                .column(
+                        "dbid",
+                        (use, scan) -> use.object.kind() == ObjectKind.DATABASE
+                                ? 0
+                                : scan.catalog().access().database().oid())
                 .column("classid", use -> use.location.classOid())
                 .column("objid", use -> use.location.oid())
                 .column("refobjid", use -> PgObjects.userOid(use.user))
-                .column("deptype", (use, scan) -> scan.catalog().access().acl(use.object).owner() == use.user ? 'o' : 'a');
+                .column(
+                        "deptype",
+                        (use, scan) -> scan.catalog().access().acl(use.object).owner() == use.user ? 'o' : 'a');
     }
 
     private static ViewBuilder<?> timeZoneAbbreviations() {
         return view("pg_timezone_abbrevs", scan -> TimeZones.abbreviations().entrySet().stream())
                 .column("abbrev", entry -> entry.getKey().toUpperCase(Locale.ROOT))
-                .column("utc_offset", (entry, scan) -> offset(scan.context().statementTime().atZone(entry.getValue())))
+                .column(
+                        "utc_offset",
+                        (entry, scan) -> offset(scan.context().statementTime().atZone(entry.getValue())))
                 .column("is_dst", entry -> entry.getKey().matches(".*dt|bst|[cem]es[tz]|wetdst"));
     }
 
@@ -219,7 +238,7 @@ final class PgCatalog {
                         "abbrev",
                         time -> TimeZone.getTimeZone(time.getZone())
                                 .getDisplayName(isSummer(time), TimeZone.SHORT, Locale.US))
-.column("utc_offset", PgCatalog::offset)
+                .column("utc_offset", PgCatalog::offset)
                 .column("is_dst", PgCatalog::isSummer);
     }
 

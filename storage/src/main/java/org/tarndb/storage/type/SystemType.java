@@ -3,6 +3,7 @@ package org.tarndb.storage.type;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -78,6 +79,13 @@ public final class SystemType extends TextType {
         return "(" + number.shiftRight(OFFSET_BITS) + "," + (int) (char) number.intValue() + ")";
     }
 
+    /** Returns the row key that an address denotes. An address that no row can have yields an arbitrary key. */
+    public static byte[] rowKey(String address) {
+        byte[] number =
+                part(address, 0).shiftLeft(OFFSET_BITS).or(part(address, 1)).toByteArray();
+        return Arrays.copyOfRange(number, 1, number.length);
+    }
+
     @Override
     boolean includes(SqlType other) {
         return equals(other);
@@ -125,7 +133,29 @@ public final class SystemType extends TextType {
                     .putInt((int) Long.parseLong((String) value))
                     .array();
         }
+        if (equals(TID)) {
+            BigInteger block = part((String) value, 0);
+            if (block.bitLength() > Integer.SIZE) {
+                throw new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED, "row address is too long for the binary format")
+                        .withHint("Cast it to text.");
+            }
+            return ByteBuffer.allocate(length)
+                    .putInt(block.intValue())
+                    .putShort(part((String) value, 1).shortValue())
+                    .array();
+        }
         return equals(NODE_TREE) ? encode(value) : super.send(value);
+    }
+
+    @Override
+    public Object receive(ByteBuffer data) {
+        if (equals(XID) || equals(CID)) {
+            return Integer.toUnsignedString(data.getInt());
+        }
+        return equals(TID)
+                ? "(" + Integer.toUnsignedString(data.getInt()) + "," + (int) data.getChar() + ")"
+                : super.receive(data);
     }
 
     @Override

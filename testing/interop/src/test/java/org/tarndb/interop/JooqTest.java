@@ -10,7 +10,6 @@ import static org.jooq.impl.DSL.val;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Date;
+import java.sql.DriverManager;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jooq.DSLContext;
 import org.jooq.DataType;
@@ -64,6 +65,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.junit.DatabaseSetup;
 import org.tarndb.junit.TarnDatabase;
+import org.tarndb.storage.testkit.PostgresServer;
 
 /** Runs jOOQ's PostgreSQL dialect, with bind values and with inlined values. */
 @TarnDatabase(JooqTest.Library.class)
@@ -435,23 +437,43 @@ class JooqTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("interop")
     @TarnDatabase(value = Library.class, driver = TarnDatabase.Driver.POSTGRESQL)
-    void generatesCode(Connection connection, @TempDir Path directory) throws Exception {
+    void generatesSameCodeAsForPostgres(Connection connection, @TempDir Path directory) throws Exception {
+        try (Connection postgres = DriverManager.getConnection(PostgresServer.url())) {
+            postgres.setAutoCommit(false);
+            assertEquals(
+                    generate(postgres, directory.resolve("postgres")), generate(connection, directory.resolve("tarn")));
+        }
+    }
+
+    /** Returns the generated sources. A failed query of the generator is an error. */
+    private static String generate(Connection connection, Path directory) throws Exception {
         connection.createStatement().execute("""
+                CREATE SCHEMA generated;
+                SET search_path = generated;
                 CREATE TYPE mood AS ENUM ('sad', 'glad');
-                CREATE DOMAIN stars AS int CHECK (VALUE BETWEEN 1 AND 5);
-                CREATE SEQUENCE ticket INCREMENT 5;
+                CREATE TYPE address AS (street varchar(20), zip numeric(5), moods mood[]);
+                CREATE DOMAIN stars AS int DEFAULT 3 CHECK (VALUE BETWEEN 1 AND 5);
+                CREATE DOMAIN code AS varchar(8) NOT NULL;
+                CREATE SEQUENCE ticket AS int INCREMENT 5 CYCLE;
+                CREATE TABLE item (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, gone int, title code UNIQUE,
+                    price numeric(6, 2), gross numeric GENERATED ALWAYS AS (price * 2) STORED, seller address);
+                ALTER TABLE item DROP gone;
                 CREATE TABLE review (
-                    id bigserial PRIMARY KEY, book int NOT NULL REFERENCES book ON DELETE CASCADE, mood mood,
-                    rating stars, tags text[], body jsonb, written timestamptz DEFAULT now(),
+                    id bigserial PRIMARY KEY, item int NOT NULL REFERENCES item ON DELETE CASCADE, mood mood,
+                    rating stars, tags varchar(9)[], body jsonb, written timestamptz(3) DEFAULT now(),
                     words int CONSTRAINT positive CHECK (words > 0));
                 COMMENT ON TABLE review IS 'An opinion';
-                CREATE INDEX recent ON review (book, written DESC);
-                CREATE VIEW cheap AS SELECT title FROM book WHERE price < 5;
-                CREATE FUNCTION twice(n int) RETURNS int LANGUAGE sql AS 'SELECT 2 * n';
-                CREATE FUNCTION titles(s int) RETURNS TABLE (title text) LANGUAGE sql
-                    AS 'SELECT title::text FROM book WHERE shelf = s'
+                COMMENT ON COLUMN review.mood IS 'A feeling';
+                CREATE INDEX recent ON review (item, written DESC);
+                CREATE VIEW cheap AS SELECT title FROM item WHERE price < 5;
+                CREATE MATERIALIZED VIEW moods AS SELECT mood, tags, written, count(*)::numeric(9, 1) FROM review GROUP BY 1, 2, 3;
+                CREATE FUNCTION twice(n int DEFAULT 1) RETURNS int LANGUAGE sql AS 'SELECT 2 * n';
+                CREATE FUNCTION twice(n text) RETURNS text LANGUAGE sql AS 'SELECT n || n';
+                CREATE FUNCTION titles(s int) RETURNS TABLE (title text) LANGUAGE sql AS 'SELECT title FROM item';
+                CREATE FUNCTION items() RETURNS SETOF item LANGUAGE sql AS 'SELECT * FROM item';
+                CREATE PROCEDURE rate(m mood, INOUT n int) LANGUAGE sql AS 'SELECT n'
                 """);
         GenerationTool tool = new GenerationTool();
         tool.setConnection(connection);
@@ -459,33 +481,15 @@ class JooqTest {
                 .withLogging(Logging.WARN)
                 .withOnError(OnError.FAIL)
                 .withGenerator(new Generator()
-                        .withDatabase(new Database().withInputSchema("public"))
+                        .withDatabase(new Database().withInputSchema("generated"))
                         .withTarget(new Target().withPackageName("db").withDirectory(directory.toString()))));
-
-        // The generator writes the same lines for PostgreSQL 18.
-        String expected = """
-                Domains|Domain<Integer> STARS
-                Indexes|{ Review.REVIEW.BOOK, Review.REVIEW.WRITTEN.desc() }
-                Keys|ForeignKey<ReviewRecord, BookRecord> REVIEW__REVIEW_BOOK_FKEY
-                Keys|UniqueKey<BookRecord> BOOK_TITLE_KEY
-                Sequences|Sequence<Long> TICKET
-                enums/Mood|glad("glad")
-                routines/Twice|Parameter<Integer> N
-                tables/Book|SQLDataType.INTEGER.nullable(false).identity(true)
-                tables/Book|SQLDataType.NUMERIC(6, 2)
-                tables/Cheap|TableField<CheapRecord, String> TITLE
-                tables/Review|DSL.comment("An opinion")
-                tables/Review|TableField<ReviewRecord, Mood> MOOD
-                tables/Review|TableField<ReviewRecord, String[]> TAGS
-                tables/Review|DSL.name("positive"), "((words > 0))"
-                tables/Titles|TableField<TitlesRecord, String> TITLE
-                """;
-        expected.lines()
-                .map(line -> line.split("\\|"))
-                .forEach(parts -> checks.add(() -> assertTrue(
-                        Files.readString(directory.resolve("db/" + parts[0] + ".java"))
-                                .contains(parts[1]),
-                        parts[1])));
+        StringBuilder sources = new StringBuilder();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                sources.append(Files.readString(file));
+            }
+        }
+        return sources.toString();
     }
 
     @Test

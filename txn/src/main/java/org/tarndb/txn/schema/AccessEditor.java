@@ -12,6 +12,7 @@ import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -66,6 +67,10 @@ public final class AccessEditor {
 
     /** Changes or renames a user. Throws UNDEFINED_OBJECT or DUPLICATE_OBJECT. */
     public void alterUser(long id, UnaryOperator<UserDef> change) {
+        PredefinedRole role = PredefinedRole.withId(id);
+        if (role != null) {
+            throw new TarnException(ErrorCode.RESERVED_NAME, "role name \"" + role.user() + "\" is reserved");
+        }
         put(change.apply(lockUser(id, LockMode.EXCLUSIVE)));
     }
 

@@ -17,9 +17,8 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 
 /** The names that a data-modifying statement can use, and their translation to a {@link ModifyLayout}. */
 final class ModifyScope {
@@ -85,12 +84,19 @@ final class ModifyScope {
     }
 
     Expr afterChange(Expr expr) {
-        if (Exprs.contains(
-                expr, part -> part instanceof CastExpr cast && target.hidden().contains(cast.operand()))) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED, "returning ctid of the modified table is not supported");
-        }
-        return translate(expr, ModifyLayout.RETURNED);
+        return translate(withReturnedAddress(expr), ModifyLayout.RETURNED);
+    }
+
+    private Expr withReturnedAddress(Expr expr) {
+        return expr instanceof CastExpr cast
+                        && cast.type().equals(SystemType.TID)
+                        && target.hidden().contains(cast.operand())
+                ? returnedAddress()
+                : Exprs.mapChildren(expr, this::withReturnedAddress);
+    }
+
+    private Expr returnedAddress() {
+        return new CastExpr(layoutColumn(layout.returnedKey(), SqlType.BYTEA), SystemType.TID);
     }
 
     private Expr translate(Expr expr, int targetImage) {
@@ -120,7 +126,8 @@ final class ModifyScope {
         if (insertsIntoTable) {
             // Clients test xmax to tell whether ON CONFLICT has updated the row. Only its being zero is meaningful.
             Expr updated = layoutColumn(layout.column(ModifyLayout.OLD, layout.columnCount()), SqlType.BOOLEAN);
-            scope.setSystemColumn(OutputColumn.of(
+            scope.addSystemColumn(OutputColumn.of("ctid", returnedAddress()));
+            scope.addSystemColumn(OutputColumn.of(
                     "xmax",
                     new Case(
                             List.of(new Case.When(updated, new Literal(SqlType.BIGINT, 1L))),

@@ -121,9 +121,6 @@ public final class UserCommands {
 
     public static void alter(DdlContext ddl, AlterUser node) {
         long id = resolve(ddl, node.name());
-        if (PredefinedRole.withId(id) != null) {
-            throw new TarnException(ErrorCode.RESERVED_NAME, "role name \"" + node.name() + "\" is reserved");
-        }
         UserOptions options = node.options();
         // The checks run under the lock, because the role may be about to become a superuser.
         ddl.schema().access().alterUser(id, user -> {

@@ -129,6 +129,7 @@ public final class TableWriter {
     }
 
     private void afterRow(Action.Kind kind, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
+        current.newRow = newRow;
         if (triggers != null) {
             Objects.requireNonNull(triggers.get(kind)).afterRow(oldRow, newRow);
         }
@@ -288,6 +289,7 @@ public final class TableWriter {
         }
         Action action = Objects.requireNonNull(plan.onConflict()).action();
         current.oldRow = conflict.row();
+        current.oldKey = conflict.key();
         if (action.kind() == Action.Kind.NOTHING || !action.condition().test(current, context)) {
             return false;
         }
@@ -308,6 +310,7 @@ public final class TableWriter {
 
     /** Updates or deletes a row. If a join produces the row several times, the first occurrence wins. */
     private void change(Action action, byte[] key, byte[] row) {
+        current.oldKey = key;
         StatementTriggers.Operation before = beforeRowTriggers(action.kind());
         @Nullable Object[] values = null;
         byte[] updated = null;
@@ -432,6 +435,8 @@ public final class TableWriter {
         private @Nullable Object[] source = {};
         private Action.Kind kind = Action.Kind.INSERT;
         private byte @Nullable [] oldRow;
+        private byte @Nullable [] oldKey;
+        private byte @Nullable [] newRow;
 
         /** The values of {@link #oldRow} if it is a row of a view. */
         private @Nullable Object @Nullable [] viewRow;
@@ -446,6 +451,11 @@ public final class TableWriter {
 
         @Override
         public @Nullable Object get(int column) {
+            if (column == layout.returnedKey()) {
+                return newRow != null && table.hasPrimaryKey()
+                        ? table.keyCodec().keyOf(table.layout(), newRow)
+                        : oldRow == null ? rows.insertedKey() : oldKey;
+            }
             if (column >= layout.action()) {
                 return column == layout.action() ? kind.name() : source[column - layout.source(0)];
             }

@@ -11,6 +11,7 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -134,6 +135,13 @@ public record KeyBounds(
             case TEXT -> Casts.isIdentity(value, SqlType.TEXT);
             default -> Casts.isIdentity(value, part.unconstrained());
         };
+    }
+
+    /** Returns whether the values are {@code ctid}s, which stand for whole row keys. */
+    boolean listsAddresses() {
+        return points.size() == 1
+                && !points.get(0).isEmpty()
+                && points.get(0).get(0).value.source().type().baseType().equals(SystemType.TID);
     }
 
     public boolean isAll() {

@@ -15,6 +15,7 @@ import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
@@ -58,6 +59,15 @@ public final class KeyRanges {
         List<KeyRange> result = new ArrayList<>();
         if (!bounds.alternatives().isEmpty()) {
             bounds.alternatives().forEach(alternative -> result.addAll(of(alternative)));
+            return merge(result);
+        }
+        if (bounds.listsAddresses()) {
+            for (KeyBounds.Point point : bounds.points().get(0)) {
+                for (Object address : point.keys(SystemType.TID, context)) {
+                    byte[] key = SystemType.rowKey((String) Objects.requireNonNull(address));
+                    result.add(new KeyRange(key, true, append(key, (byte) 0), false));
+                }
+            }
             return merge(result);
         }
         List<byte[]> prefixes = List.of(new byte[0]);

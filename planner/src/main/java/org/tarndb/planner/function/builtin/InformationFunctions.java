@@ -148,8 +148,9 @@ final class InformationFunctions implements FunctionLibrary {
         List<SystemRelation.Column> columns =
                 Objects.requireNonNull(SystemRelation.find(view)).columns();
         if (a.type(index).kind() != TypeKind.ROW
-                || !a.type(index)
-                        .fieldTypes()
+                || !a.type(index).fields().stream()
+                        .map(SqlType.Field::type)
+                        .toList()
                         .equals(columns.stream()
                                 .map(SystemRelation.Column::type)
                                 .toList())) {

@@ -10,12 +10,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 
 /** The conjuncts that filter a scan, analyzed for use as key bounds. Both the fast path and the optimizer use it. */
 public final class ScanConditions {
@@ -66,7 +70,54 @@ public final class ScanConditions {
 
     /** Returns the narrowest search of an index, or of the primary key if {@code index} is null. */
     public KeyAccess access(TableDef table, @Nullable IndexDef index) {
-        return access(table, index, conditions);
+        KeyAccess access = access(table, index, conditions);
+        for (Condition condition : index != null || access.isUniqueLookup() ? List.<Condition>of() : conditions) {
+            Sargable addresses = condition.sargable == null ? addresses(condition.expr) : null;
+            if (addresses != null) {
+                // As an alternative, the search makes no claim about the values of the key parts.
+                List<KeyAccess> search = List.of(
+                        new KeyAccess(table, null, List.of(addresses), List.of(), List.of(), List.of(), List.of()));
+                return new KeyAccess(
+                        table,
+                        null,
+                        List.of(),
+                        List.of(),
+                        search,
+                        conjuncts(),
+                        conjuncts().stream()
+                                .filter(other -> !other.equals(condition.expr))
+                                .toList());
+            }
+        }
+        return access;
+    }
+
+    /** Returns the values to which a condition restricts {@code ctid}, or null. */
+    private static @Nullable Sargable addresses(Expr condition) {
+        List<Expr> operands = Exprs.children(condition);
+        if (operands.stream().noneMatch(ScanConditions::isAddress)) {
+            return null;
+        }
+        Expr address = new ColumnRef(0, SystemType.TID, false);
+        Sargable found = Sargable.of(
+                Exprs.mapChildren(
+                        condition, operand -> isAddress(operand) ? address : Exprs.remapColumns(operand, column -> 1)),
+                TableTerms.ofColumns(List.of(SystemType.TID, SqlType.BOOLEAN)));
+        return found != null
+                        && found.term() == 0
+                        && !found.points().isEmpty()
+                        && found.points().stream()
+                                .allMatch(point -> point.match() != KeyBounds.Match.NOT_DISTINCT
+                                        && point.value().type().baseType().equals(SystemType.TID))
+                ? found
+                : null;
+    }
+
+    private static boolean isAddress(Expr expr) {
+        return expr instanceof CastExpr cast
+                && cast.type().equals(SystemType.TID)
+                && cast.operand() instanceof ColumnRef key
+                && key.type().equals(SqlType.BYTEA);
     }
 
     /** Returns a search that passes over the first key part without a bound, or null if the next part has none. */

@@ -10,6 +10,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.txn.view.TableView;
 
 /** Row estimates for searches. Bounds whose values are known are counted in the store, and others are sampled. */
@@ -80,6 +81,12 @@ public final class KeyRangeEstimator {
             return Math.min(
                     entries,
                     access.alternatives().stream().mapToDouble(this::guess).sum());
+        }
+        if (bounds.size() == 1
+                && bounds.get(0)
+                        .values()
+                        .anyMatch(value -> value.type().baseType().equals(SystemType.TID))) {
+            return Math.min(entries, seeks(access));
         }
         List<Sargable.Interval> intervals =
                 bounds.isEmpty() ? List.of() : bounds.get(bounds.size() - 1).intervals();
