@@ -20,7 +20,7 @@ SELECT txid_current() = txid_current(), txid_status(txid_current());
 --> true|in progress
 DECLARE held NO SCROLL CURSOR WITH HOLD FOR SELECT id FROM t;
 DECLARE plain NO SCROLL CURSOR FOR SELECT 1;
-SELECT name, statement, is_holdable, is_binary, is_scrollable, creation_time IS NULL FROM pg_cursors WHERE name IN ('held', 'plain') ORDER BY 1;
+SELECT name, rtrim(statement, E';\n'), is_holdable, is_binary, is_scrollable, creation_time IS NULL FROM pg_cursors WHERE name IN ('held', 'plain') ORDER BY 1;
 --> held|DECLARE held NO SCROLL CURSOR WITH HOLD FOR SELECT id FROM t|true|false|false|false
 --> plain|DECLARE plain NO SCROLL CURSOR FOR SELECT 1|false|false|false|false
 COMMIT;
@@ -37,7 +37,7 @@ SELECT txid_status(id), txid_current() > id FROM ids;
 --> committed|true
 PREPARE find (int) AS SELECT a, b FROM t WHERE id = $1;
 PREPARE wipe AS DELETE FROM t;
-SELECT name, statement, parameter_types, result_types FROM pg_prepared_statements WHERE from_sql ORDER BY 1;
+SELECT name, rtrim(statement, E';\n'), parameter_types, result_types FROM pg_prepared_statements WHERE from_sql ORDER BY 1;
 --> find|PREPARE find (int) AS SELECT a, b FROM t WHERE id = $1|{integer}|{"character varying",numeric}
 --> wipe|PREPARE wipe AS DELETE FROM t|{}|NULL
 DEALLOCATE find;
@@ -68,7 +68,8 @@ SELECT roleid::regrole FROM pg_auth_members WHERE member = 'pg_monitor'::regrole
 --> pg_stat_scan_tables
 CREATE ROLE s_reader IN ROLE pg_read_all_data, pg_monitor;
 CREATE ROLE s_writer IN ROLE pg_write_all_data, pg_maintain;
-CREATE SCHEMA closed CREATE TABLE secret (n int);
+CREATE SCHEMA closed;
+CREATE TABLE closed.secret (n int);
 SELECT has_table_privilege(r, 'closed.secret', p) FROM unnest('{s_reader,s_writer}'::text[]) r,
     unnest('{select,insert,truncate,maintain}'::text[]) p ORDER BY r, p;
 --> false

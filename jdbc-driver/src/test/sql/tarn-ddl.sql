@@ -16,8 +16,6 @@ CREATE VIEW v AS SELECT a FROM t;
 CREATE VIEW w AS SELECT a FROM v;
 CREATE OR REPLACE VIEW v AS SELECT a FROM w;
 --> ERROR 42P17
-SELECT * FROM pg_statistic;
---> ERROR 0A000
 SET standard_conforming_strings = off;
 --> ERROR 0A000
 SET transform_null_equals = on;

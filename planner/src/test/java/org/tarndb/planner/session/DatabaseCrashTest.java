@@ -20,7 +20,7 @@ import org.tarndb.storage.testkit.Sweep;
 class DatabaseCrashTest {
     private static final String STATE =
             "SELECT string_agg(n, ' ' ORDER BY n) FROM (SELECT datname::text FROM pg_database WHERE oid > 16384"
-                    + " UNION SELECT rolname::text FROM pg_roles WHERE oid > 10) s (n)";
+                    + " UNION SELECT rolname::text FROM pg_roles WHERE oid > 16383) s (n)";
 
     /** A statement, and the databases and roles that exist after it. */
     private record Step(String database, String sql, String state) {}
