@@ -291,7 +291,8 @@ class DatabasesTest {
             for (Future<String> client : pool.invokeAll(clients)) {
                 client.get();
             }
-            assertEquals("a0,b0,c0,d0,tarn", test.run("SELECT rolname FROM pg_roles WHERE rolname !~ '^pg_' ORDER BY 1"));
+            assertEquals(
+                    "a0,b0,c0,d0,tarn", test.run("SELECT rolname FROM pg_roles WHERE rolname !~ '^pg_' ORDER BY 1"));
             assertEquals("5", test.run("SELECT count(DISTINCT oid) FROM pg_roles WHERE rolname !~ '^pg_'"));
         } finally {
             pool.shutdownNow();

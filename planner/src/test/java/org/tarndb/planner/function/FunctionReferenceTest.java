@@ -42,6 +42,7 @@ class FunctionReferenceTest {
             Map.entry("EnumFunctions", "Enums"),
             Map.entry("SeriesFunctions", "Series"),
             Map.entry("ObjectFunctions", "Catalog objects"),
+            Map.entry("InformationFunctions", "Types, indexes and transaction numbers"),
             Map.entry("PrivilegeFunctions", "Privileges"),
             Map.entry("AdvisoryLockFunctions", "Advisory locks"));
 

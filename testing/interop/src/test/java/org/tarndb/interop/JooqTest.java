@@ -441,14 +441,14 @@ class JooqTest {
     @TarnDatabase(value = Library.class, driver = TarnDatabase.Driver.POSTGRESQL)
     void generatesSameCodeAsForPostgres(Connection connection, @TempDir Path directory) throws Exception {
         try (Connection postgres = DriverManager.getConnection(PostgresServer.url())) {
-            postgres.setAutoCommit(false);
             assertEquals(
                     generate(postgres, directory.resolve("postgres")), generate(connection, directory.resolve("tarn")));
         }
     }
 
-    /** Returns the generated sources. A failed query of the generator is an error. */
+    /** Returns the generated sources. A query that fails, even silently, aborts the transaction. */
     private static String generate(Connection connection, Path directory) throws Exception {
+        connection.setAutoCommit(false);
         connection.createStatement().execute("""
                 CREATE SCHEMA generated;
                 SET search_path = generated;
@@ -483,6 +483,7 @@ class JooqTest {
                 .withGenerator(new Generator()
                         .withDatabase(new Database().withInputSchema("generated"))
                         .withTarget(new Target().withPackageName("db").withDirectory(directory.toString()))));
+        connection.createStatement().execute("SELECT 1; ROLLBACK");
         StringBuilder sources = new StringBuilder();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {

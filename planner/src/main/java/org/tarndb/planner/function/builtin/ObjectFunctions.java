@@ -90,6 +90,13 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_encoding_to_char(integer) -> name",
                 "Name of an encoding.",
                 a -> a.integer(0) == UTF8_ENCODING ? "UTF8" : "");
+        d.scalar("pg_char_to_encoding(name) -> integer", "Number of the encoding `UTF8`.", a -> {
+            if (!a.text(0).matches("(?i)utf[-_]?8|unicode")) {
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED, "encoding \"" + a.text(0) + "\" is not supported");
+            }
+            return (long) UTF8_ENCODING;
+        });
         d.setReturning(
                         "pg_identify_object(classid oid, objid oid, objsubid integer) -> table(type text, schema text, name text, identity text)",
                         "Kind and names of an object in `pg_depend`.",
