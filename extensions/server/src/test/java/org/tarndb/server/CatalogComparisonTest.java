@@ -219,10 +219,10 @@ class CatalogComparisonTest {
         StringBuilder report = new StringBuilder();
         for (String relation : added.get(tarn).keySet()) {
             String query = "SELECT 1 FROM " + relation + " LIMIT 1";
-            // Only PostgreSQL lists the locks and the portal of the query itself.
+            // Only PostgreSQL lists the locks and the portal of the query itself, and details of built-in objects.
             if (rows(tarn, query, Map.of()).isEmpty()
                     && !INTERNAL.matcher(relation).matches()
-                    && !relation.matches(".*pg_(locks|cursors|shdescription)")) {
+                    && !relation.matches(".*(pg_(locks|cursors|shdescription)|routine_routine_usage)")) {
                 report.append(compare(relation, query));
             }
         }

@@ -76,6 +76,8 @@ final class RoutineViews {
                         .column("oid", (String name) -> LANGUAGES.get(name))
                         .column("lanname", name -> name)
                         .column("lanispl", name -> name.equals("plpgsql"))
+                        // psql lists only the languages that have a handler.
+                        .column("lanplcallfoid", name -> name.equals("plpgsql") ? PgObjects.PLPGSQL.oid() : 0L)
                         .column("lanpltrusted", name -> !name.equals("internal")));
     }
 
