@@ -29,6 +29,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
@@ -194,7 +195,7 @@ final class InformationFunctions implements FunctionLibrary {
                 a -> index(a).filter(index -> a.integer(1) >= 1
                                 && a.integer(1) <= index.columns().size())
                         .map(index -> hasProperty(
-                                index.requireIndex().shape(), (int) a.integer(1) - 1, TextFunctions.lower(a.text(2)))));
+                                index.requireIndex().shape(), (int) a.integer(1) - 1, Collation.lower(a.text(2)))));
     }
 
     private static Optional<PgRelation> index(Arguments a) {

@@ -137,7 +137,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
 
     private static String makeItem(Arguments a) {
         Set<Privilege> privileges = EnumSet.noneOf(Privilege.class);
-        for (String item : TextFunctions.lower(a.text(2)).split(",", -1)) {
+        for (String item : Collation.lower(a.text(2)).split(",", -1)) {
             privileges.add(Optional.ofNullable(Privilege.find(item.strip())).orElseThrow(() -> unrecognized(item)));
         }
         return privileges.stream()
