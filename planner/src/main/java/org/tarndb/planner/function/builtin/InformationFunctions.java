@@ -225,9 +225,9 @@ final class InformationFunctions implements FunctionLibrary {
         int power = size.group(2) == null
                 ? 0
                 : "bkmgtp".indexOf(Character.toLowerCase(size.group(2).charAt(0)));
-        return (Long) Casts.cast(
+        return (Long) Objects.requireNonNull(Casts.cast(
                 new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(1L << (10 * power))),
                 SqlType.of(TypeKind.DECIMAL),
-                SqlType.BIGINT);
+                SqlType.BIGINT));
     }
 }
