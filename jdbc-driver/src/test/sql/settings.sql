@@ -200,3 +200,9 @@ CREATE TABLE counts (n int);
 CREATE INDEX ON counts ((n::text));
 ALTER TABLE counts ALTER n TYPE interval USING make_interval(days => n);
 --> ERROR 42P17
+
+-- The catalog abbreviates zones as to_char does
+SELECT abbrev FROM pg_timezone_names WHERE name IN ('Asia/Dubai', 'Asia/Kolkata', 'Europe/Minsk') ORDER BY name;
+--> +04
+--> IST
+--> +03

@@ -4,11 +4,11 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -28,6 +28,7 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NamedOid;
@@ -234,16 +235,22 @@ final class PgCatalog {
                                 .sorted()
                                 .map(name -> scan.context().statementTime().atZone(ZoneId.of(name))))
                 .column("name", time -> time.getZone().getId())
-                .column(
-                        "abbrev",
-                        time -> TimeZone.getTimeZone(time.getZone())
-                                .getDisplayName(isSummer(time), TimeZone.SHORT, Locale.US))
+                .column("abbrev", PgCatalog::abbreviation)
                 .column("utc_offset", PgCatalog::offset)
                 .column("is_dst", PgCatalog::isSummer);
     }
 
     private static boolean isSummer(ZonedDateTime time) {
         return time.getZone().getRules().isDaylightSavings(time.toInstant());
+    }
+
+    /** Returns the offset if the abbreviation is unknown, so that one zone does not make the whole view fail. */
+    private static String abbreviation(ZonedDateTime time) {
+        try {
+            return TimeZones.abbreviation(time);
+        } catch (TarnException e) {
+            return DateTimeFormatter.ofPattern("x", Locale.ROOT).format(time);
+        }
     }
 
     private static ViewBuilder<?> settings() {
