@@ -206,3 +206,27 @@ SELECT abbrev FROM pg_timezone_names WHERE name IN ('Asia/Dubai', 'Asia/Kolkata'
 --> +04
 --> IST
 --> +03
+
+-- Numbers with fractions and units, and their form in pg_settings.
+RESET ALL;
+SET statement_timeout = '1.5min';
+SET lock_timeout = '2600us';
+SET work_mem = '1.5MB';
+SELECT name, current_setting(name), setting, unit, vartype FROM pg_settings WHERE name IN ('statement_timeout',
+    'lock_timeout', 'work_mem', 'temp_buffers', 'enable_seqscan', 'random_page_cost', 'IntervalStyle', 'DateStyle',
+    'max_identifier_length', 'standard_conforming_strings', 'client_min_messages') ORDER BY 1;
+--> DateStyle|ISO, MDY|ISO, MDY|NULL|string
+--> IntervalStyle|postgres|postgres|NULL|enum
+--> client_min_messages|notice|notice|NULL|enum
+--> enable_seqscan|on|on|NULL|bool
+--> lock_timeout|3ms|3|ms|integer
+--> max_identifier_length|63|63|NULL|integer
+--> random_page_cost|4|4|NULL|real
+--> standard_conforming_strings|on|on|NULL|bool
+--> statement_timeout|90s|90000|ms|integer
+--> temp_buffers|8MB|1024|8kB|integer
+--> work_mem|1536kB|1536|kB|integer
+RESET ALL;
+BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE;
+COMMIT;
+SET SESSION CHARACTERISTICS AS TRANSACTION NOT DEFERRABLE;

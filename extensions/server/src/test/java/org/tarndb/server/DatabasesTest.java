@@ -142,6 +142,12 @@ class DatabasesTest {
                 run(copy, "COMMIT");
                 assertEquals("1", run(admin, count));
                 assertState("2BP01", () -> run(admin, "DROP USER d_user"));
+                run(copy, "BEGIN; GRANT UPDATE ON t TO d_user; SAVEPOINT s; ALTER USER d_user LOGIN; ROLLBACK TO s");
+                run(admin, "ALTER USER d_user PASSWORD '" + TestServer.PASSWORD + "'");
+                run(copy, "COMMIT");
+                assertEquals(
+                        "t",
+                        run(admin, "SELECT passwd LIKE 'SCRAM-SHA-256$%' FROM pg_shadow WHERE usename = 'd_user'"));
                 run(admin, "REVOKE CONNECT ON DATABASE d_copy FROM PUBLIC");
                 assertState("42501", () -> server.connect("d_copy", "d_user"));
                 server.connect("d_app", "d_user").close();

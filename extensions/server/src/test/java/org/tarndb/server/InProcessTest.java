@@ -47,6 +47,25 @@ class InProcessTest {
     }
 
     @Test
+    void propertiesOverrideStoredDefaults() throws Exception {
+        String show = "SELECT current_setting('transaction_isolation'), current_setting('online_ddl'), current_schema";
+        String explicit = "mem:defaults;isolation=serializable;online_ddl=require;schema=public";
+        try (Connection owner = connect("mem:defaults;keep_open=false")) {
+            run(
+                    owner,
+                    "ALTER DATABASE tarn SET default_transaction_isolation = 'repeatable read';"
+                            + " ALTER ROLE tarn SET online_ddl = prefer; CREATE SCHEMA s; ALTER ROLE tarn SET search_path = s");
+            try (Connection plain = connect("mem:defaults");
+                    Connection client = connect(explicit);
+                    Connection embedded = DriverManager.getConnection("jdbc:tarn:" + explicit)) {
+                assertEquals("repeatable read,prefer,s", run(plain, show));
+                assertEquals("serializable,require,public", run(client, show));
+                assertEquals("serializable,require,public", run(embedded, show));
+            }
+        }
+    }
+
+    @Test
     void closesDatabaseWithLastConnection(@TempDir Path parent) throws Exception {
         String directory = parent.resolve("a b+c&d").toString();
         // A different sync mode would be rejected while the database is open.

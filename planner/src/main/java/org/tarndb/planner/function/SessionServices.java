@@ -76,6 +76,13 @@ public interface SessionServices {
         throw noSession();
     }
 
+    /** A setting as {@code pg_settings} shows it. A number is in the unit, if there is one. */
+    record SettingInfo(String value, @Nullable String unit, String type) {}
+
+    default SettingInfo describeSetting(String name) {
+        throw noSession();
+    }
+
     default List<String> settingNames() {
         return List.of();
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.api.ConnectionProperty;
@@ -44,41 +45,52 @@ public final class DatabaseRegistry implements SessionFactory {
 
     @Override
     public DefaultSession open(ConnectionSettings settings) {
-        return open(settings, null);
-    }
-
-    /** Opens a session in the database that a protocol client has requested or, for null, an embedded session. */
-    private static DefaultSession open(ConnectionSettings settings, @Nullable String name) {
-        ParsedSettings parsed = ParsedSettings.of(settings);
-        DefaultSession session = connect(settings, parsed, name);
-        try {
-            session.setIsolation(parsed.isolation());
-            session.setReadOnly(parsed.readOnly());
-            if (name == null) {
-                session.applyDatabaseSettings();
-            }
-            parsed.sessionDefaults().forEach(session.settings()::setDefault);
-            String schema = parsed.schema();
-            if (schema != null) {
-                session.setSchema(schema);
-            }
+        return open(settings, null, session -> {
+            session.applyDatabaseSettings();
             return session;
-        } catch (RuntimeException | Error e) {
-            session.close();
-            throw e;
-        }
+        });
     }
 
     @Override
     public RemoteSession openRemote(
             ConnectionSettings settings, String user, String database, Consumer<TarnException> onTerminate) {
-        DefaultSession session = open(settings, database);
-        try {
+        return open(settings, database, session -> {
             if (session.identity().exists(Identifier.truncate(user))) {
                 session.logIn(user);
             }
             InetSocketAddress local = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             return DefaultRemoteSession.attach(session, local, local, onTerminate);
+        });
+    }
+
+    /**
+     * Opens a session in the database that a protocol client has requested or, for null, an embedded session. Explicit
+     * connection properties override the stored defaults that {@code start} applies.
+     */
+    private static <T> T open(ConnectionSettings settings, @Nullable String name, Function<DefaultSession, T> start) {
+        ParsedSettings parsed = ParsedSettings.of(settings);
+        DefaultSession session = connect(settings, parsed, name);
+        try {
+            session.setIsolation(parsed.isolation());
+            session.setReadOnly(parsed.readOnly());
+            parsed.sessionDefaults().forEach(session.settings()::setDefault);
+            T opened = start.apply(session);
+            if (settings.isSet(ConnectionProperty.ISOLATION)) {
+                session.setIsolation(parsed.isolation());
+            }
+            for (ConnectionProperty property :
+                    List.of(ConnectionProperty.ONLINE_DDL, ConnectionProperty.LOG_MIN_DURATION_STATEMENT)) {
+                if (settings.isSet(property)) {
+                    session.applyTrustedDefault(
+                            property.key(),
+                            Objects.requireNonNull(parsed.sessionDefaults().get(property.key())));
+                }
+            }
+            String schema = parsed.schema();
+            if (schema != null) {
+                session.setSchema(schema);
+            }
+            return opened;
         } catch (RuntimeException | Error e) {
             session.close();
             throw e;

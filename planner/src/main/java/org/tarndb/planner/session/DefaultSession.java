@@ -446,6 +446,14 @@ public final class DefaultSession implements Session {
         return engine.database().confirmedVersion().catalog().access().database();
     }
 
+    /** Applies a default whose author has the necessary privileges. Only the right to assume a role is checked. */
+    void applyTrustedDefault(String name, String value) {
+        identity.runAs(UserDef.BUILT_IN, () -> {
+            settings.setDefault(name, value);
+            return null;
+        });
+    }
+
     /** Applies the settings of ALTER DATABASE and ALTER ROLE to a new session. */
     void applyDatabaseSettings() {
         Map<String, String> defaults = new TreeMap<>(definition().settings());
@@ -455,11 +463,7 @@ public final class DefaultSession implements Session {
         defaults.putAll(user.settingsIn(definition().oid()));
         defaults.forEach((name, value) -> {
             try {
-                // Privileges were checked when the setting was stored, except for the right to assume a role.
-                identity.runAs(UserDef.BUILT_IN, () -> {
-                    settings.setDefault(name, value);
-                    return null;
-                });
+                applyTrustedDefault(name, value);
             } catch (TarnException e) {
                 warn(e.primaryMessage()); // An error would keep everyone from connecting to correct the setting.
             }

@@ -150,6 +150,11 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
+    public SettingInfo describeSetting(String name) {
+        return StoredSettings.describe(name, Objects.requireNonNull(setting(name)));
+    }
+
+    @Override
     public List<String> settingNames() {
         return session.settings().names();
     }

@@ -251,6 +251,10 @@ final class SessionSettings {
         Map.of(
                         "integer_datetimes",
                         "on",
+                        "max_prepared_transactions",
+                        "0",
+                        "shared_preload_libraries",
+                        "",
                         "max_identifier_length",
                         "63",
                         "server_encoding",

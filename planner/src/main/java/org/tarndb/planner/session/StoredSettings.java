@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.function.Extension;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -83,6 +84,7 @@ final class StoredSettings {
             int:0::s tcp_keepalives_idle=0 tcp_keepalives_interval=0
             only:on array_nulls=on standard_conforming_strings=on
             only:off default_with_oids=off exit_on_error=off quote_all_identifiers=off transform_null_equals=off
+            only:off log_duration=off
             only:0 gin_fuzzy_search_limit=0 idle_in_transaction_session_timeout=0 idle_session_timeout=0 \
             transaction_timeout=0
             only: createrole_self_grant= local_preload_libraries=
@@ -94,7 +96,7 @@ final class StoredSettings {
             only:32 max_index_keys=32
             only:scram-sha-256 password_encryption=scram-sha-256
             only:4096 scram_iterations=4096
-            only:none plpgsql.extra_errors=none plpgsql.extra_warnings=none
+            only:none log_statement=none track_functions=none plpgsql.extra_errors=none plpgsql.extra_warnings=none
             only:default timezone_abbreviations=Default
             """;
 
@@ -118,12 +120,15 @@ final class StoredSettings {
 
     private static final Map<String, Extension.Setting> SETTINGS = new HashMap<>();
 
+    private static final Map<String, String[]> TYPES = new HashMap<>();
+
     static {
         for (String line : TABLE.split("\n", -1)) {
             String[] words = line.split(" ", -1);
             String[] type = (words[0] + ":::").split(":", -1);
             for (int i = 1; i < words.length; i++) {
                 String[] entry = words[i].split("=", -1);
+                TYPES.put(entry[0], type);
                 SETTINGS.put(entry[0], new Extension.Setting(entry[0], entry[1], text -> parse(entry[0], type, text)));
             }
         }
@@ -133,6 +138,29 @@ final class StoredSettings {
 
     static Extension.@Nullable Setting find(String name) {
         return SETTINGS.get(name);
+    }
+
+    /** Describes any parameter, given its value as SHOW prints it. */
+    static SessionServices.SettingInfo describe(String name, String value) {
+        String[] type = name.matches("\\w*_timeout|log_min_duration_statement")
+                ? new String[] {"int", "", "", "ms"}
+                : name.equals("work_mem") ? new String[] {"int", "", "", "kB"} : TYPES.get(name);
+        if (type != null && type[0].matches("int|real") && !type[3].isEmpty()) {
+            return new SessionServices.SettingInfo(
+                    parseNumber(value, type[0].equals("int"), "-1", "", type[3])
+                            .stripTrailingZeros()
+                            .toPlainString(),
+                    type[3],
+                    type[0].replace("int", "integer"));
+        }
+        String kind = type != null && !type[0].equals("only")
+                ? type[0].replace("int", "integer")
+                : name.matches("(default_)?transaction_isolation|intervalstyle|bytea_output|session_replication_role")
+                        ? "enum"
+                        : name.matches(".*\\..*|application_name|search_path|timezone|role")
+                                ? "string"
+                                : value.matches("on|off") ? "bool" : value.matches("-?\\d+") ? "integer" : "string";
+        return new SessionServices.SettingInfo(value, null, kind);
     }
 
     static Set<String> names() {

@@ -49,7 +49,7 @@ final class PgCatalog {
                                 databaseSettings(),
                                 memberships(),
                                 roles("pg_roles"),
-                                roles("pg_authid"),
+                                roles("pg_authid").column("rolpassword", UserDef::verifier),
                                 timeZones(),
                                 timeZoneAbbreviations(),
                                 sharedDependencies(),
@@ -172,7 +172,7 @@ final class PgCatalog {
                 .column("set_option", Membership::set);
     }
 
-    private static ViewBuilder<?> roles(String name) {
+    private static ViewBuilder<UserDef> roles(String name) {
         return view(name, scan -> scan.objects().roles())
                 .column("rolname", UserDef::name)
                 .column("rolsuper", UserDef::administrator)
@@ -256,7 +256,15 @@ final class PgCatalog {
     private static ViewBuilder<?> settings() {
         return view("pg_settings", scan -> scan.services().settingNames().stream())
                 .column("name", PgCatalog::settingName)
-                .column("setting", (name, scan) -> scan.services().setting(name));
+                .column(
+                        "setting",
+                        (name, scan) -> scan.services().describeSetting(name).value())
+                .column(
+                        "unit",
+                        (name, scan) -> scan.services().describeSetting(name).unit())
+                .column(
+                        "vartype",
+                        (name, scan) -> scan.services().describeSetting(name).type());
     }
 
     private static ViewBuilder<?> descriptions() {

@@ -227,6 +227,26 @@ class IndexKindsTest {
     }
 
     @Test
+    void ignoresIndexOnTextInAnotherStyle() {
+        client.run("CREATE TABLE q AS SELECT DATE '2020-01-01' + n AS d FROM generate_series(1, 300) n");
+        client.run("CREATE FUNCTION printed(date) RETURNS text IMMUTABLE RETURN $1::text");
+        client.run("CREATE INDEX by_text ON q ((printed(d)))");
+        client.run("CREATE INDEX by_year ON q (d) WHERE printed(d) LIKE '2020%'");
+        String search = "SELECT count(*) FROM q WHERE printed(d) = '2020-01-02'";
+        assertTrue(client.text("EXPLAIN " + search).contains("by_text"));
+        for (String style : List.of("ISO", "German", "ISO, MDY")) {
+            client.run("SET datestyle = '" + style + "'");
+            boolean iso = style.startsWith("ISO");
+            assertEquals(iso ? "[[1]]" : "[[0]]", client.text(search));
+            assertEquals(
+                    iso ? "[[0]]" : "[[1]]", client.text("SELECT count(*) FROM q WHERE printed(d) = '02.01.2020'"));
+            assertEquals(
+                    iso ? "[[1]]" : "[[0]]",
+                    client.text("SELECT count(*) FROM q WHERE printed(d) LIKE '2020%' AND d = '2020-01-02'"));
+        }
+    }
+
+    @Test
     void rejectsRowWhoseExpressionFails() {
         client.run("UPDATE t SET n = 1 WHERE n = 0");
         client.run("CREATE INDEX i ON t (100 / n)");

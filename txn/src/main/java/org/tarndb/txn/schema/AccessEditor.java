@@ -71,7 +71,15 @@ public final class AccessEditor {
         if (role != null) {
             throw new TarnException(ErrorCode.RESERVED_NAME, "role name \"" + role.user() + "\" is reserved");
         }
-        put(change.apply(lockUser(id, LockMode.EXCLUSIVE)));
+        // The name serializes changes, so that they need not wait for transactions that only refer to the user.
+        String locked = null;
+        UserDef user = lockUser(id, LockMode.SHARE);
+        while (!user.name().equals(locked)) {
+            locked = user.name();
+            lockShared(CatalogLocks.ofUserName(locked), LockMode.EXCLUSIVE);
+            user = lockUser(id, LockMode.SHARE);
+        }
+        put(change.apply(user));
     }
 
     private void put(UserDef user) {

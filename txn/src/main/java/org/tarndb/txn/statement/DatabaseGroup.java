@@ -3,7 +3,9 @@ package org.tarndb.txn.statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
@@ -184,17 +186,42 @@ public final class DatabaseGroup {
         TransactionState transaction = statement.transaction();
         if (transaction.context() != main) {
             if (transaction.serverLocks == null) {
-                transaction.serverLocks = new LockOwner(transaction.owner().id(), transaction.startNanos()) {
-                    @Override
-                    public String describe() {
-                        return "a transaction in another database";
-                    }
-                };
+                transaction.serverLocks = new ServerLocks(transaction);
             }
+            transaction.serverLocks.counts.putIfAbsent(
+                    transaction.owner().heldCount(), transaction.serverLocks.heldCount());
             main.locks.acquire(
                     transaction.serverLocks, key, mode, transaction.lockTimeoutNanos(), statement.cancellation());
         }
         refresh(transaction.context());
+    }
+
+    /** The locks of a transaction in the main database. */
+    static final class ServerLocks extends LockOwner {
+        /** The number of these locks before the transaction extended its own lock at each position. */
+        private final NavigableMap<Integer, Integer> counts = new TreeMap<>();
+
+        ServerLocks(TransactionState transaction) {
+            super(transaction.owner().id(), transaction.startNanos());
+        }
+
+        @Override
+        public String describe() {
+            return "a transaction in another database";
+        }
+    }
+
+    /** Releases the locks in the main database that a transaction no longer holds in its own. */
+    void unlockReleased(TransactionState transaction) {
+        ServerLocks locks = transaction.serverLocks;
+        if (locks != null) {
+            NavigableMap<Integer, Integer> released =
+                    locks.counts.tailMap(transaction.owner().heldCount(), false);
+            if (!released.isEmpty()) {
+                main.locks.releaseAfter(locks, released.firstEntry().getValue());
+                released.clear();
+            }
+        }
     }
 
     /** Releases the locks that a transaction holds in the main database. */

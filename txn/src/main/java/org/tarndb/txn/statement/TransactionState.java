@@ -32,7 +32,6 @@ import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.memory.TransactionMemory;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.view.VersionReadView;
@@ -106,8 +105,7 @@ public final class TransactionState extends ActiveTransaction {
     private @Nullable TableDef rewrittenTable;
 
     /** The owner of the locks that {@link DatabaseGroup#lock} takes in the main database. */
-    @Nullable
-    LockOwner serverLocks;
+    DatabaseGroup.@Nullable ServerLocks serverLocks;
 
     public TransactionState(
             TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
@@ -530,6 +528,7 @@ public final class TransactionState extends ActiveTransaction {
         if (owner.heldCount() > count) {
             escalation.forgetAfter(count);
             context.locks.releaseAfter(owner, count);
+            context.group.unlockReleased(this);
         }
     }
 

@@ -3,11 +3,13 @@ package org.tarndb.planner.optimizer.predicate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -17,6 +19,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -39,6 +42,8 @@ public final class TableTerms {
     private final Map<Long, int[]> termsByIndex = new HashMap<>();
     private final Map<Long, List<Expr>> predicates = new HashMap<>();
 
+    private final Set<SqlType> convertedTypes = new HashSet<>();
+
     private TableTerms(List<SqlType> columns) {
         this.columns = List.copyOf(columns);
     }
@@ -56,12 +61,28 @@ public final class TableTerms {
     /** Returns the terms of a table. {@code binder} binds the SQL text of index expressions and predicates. */
     public static TableTerms of(TableDef table, Function<String, Expr> binder) {
         TableTerms result = ofColumns(table);
+        Function<String, Expr> noting = binder.andThen(result::noteConversions);
         for (IndexDef index : table.indexes()) {
             if (index.isActive() && index.shape().isComputed()) {
-                result.add(table, index, binder);
+                result.add(table, index, noting);
             }
         }
         return result;
+    }
+
+    private Expr noteConversions(Expr expr) {
+        Exprs.forEach(expr, part -> {
+            if (part instanceof CastExpr cast
+                    && Casts.dependsOnStyle(cast.operand().type(), cast.type())) {
+                convertedTypes.addAll(List.of(cast.operand().type(), cast.type()));
+            }
+        });
+        return expr;
+    }
+
+    /** Returns the types that an index converts to or from text, always in the default style. */
+    public Set<SqlType> convertedTypes() {
+        return Set.copyOf(convertedTypes);
     }
 
     private void add(TableDef table, IndexDef index, Function<String, Expr> binder) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
@@ -43,6 +44,7 @@ import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -104,7 +106,14 @@ public final class TableStatistics {
 
     /** Returns the columns and indexed expressions of a table. */
     public TableTerms terms(TableDef table) {
-        return terms.apply(table);
+        TableTerms all = terms.apply(table);
+        Set<SqlType> types = all.convertedTypes();
+        // In another DateStyle, for example, a query computes other values than an index stores.
+        boolean usable = types.isEmpty()
+                || Boolean.TRUE.equals(guards.decide(
+                        types,
+                        values -> types.stream().noneMatch(values.session().style()::affects)));
+        return usable ? all : TableTerms.ofColumns(table);
     }
 
     public PlanGuards guards() {
