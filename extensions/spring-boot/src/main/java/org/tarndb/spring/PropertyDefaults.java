@@ -8,7 +8,6 @@ import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.jdbc.SchemaManagement;
 import org.springframework.boot.jdbc.SchemaManagementProvider;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.context.ApplicationContext;
@@ -137,15 +136,10 @@ final class PropertyDefaults implements BeanPostProcessor {
     }
 
     private boolean isSchemaManaged() {
-        // A migration tool with its own URL does not report the application's data source as managed.
-        return Stream.of(
-                                "spring.jpa.properties.jakarta.persistence.schema-generation.database.action",
-                                "spring.flyway.url",
-                                "spring.liquibase.url")
-                        .anyMatch(context.getEnvironment()::containsProperty)
-                || context.getBeanProvider(SchemaManagementProvider.class).stream()
-                        .flatMap(provider -> dataSources().map(provider::getSchemaManagement))
-                        .anyMatch(SchemaManagement.MANAGED::equals);
+        // An enabled migration tool with its own URL or user does not report the application's data source as managed.
+        return context.getEnvironment()
+                        .containsProperty("spring.jpa.properties.jakarta.persistence.schema-generation.database.action")
+                || context.getBeanNamesForType(SchemaManagementProvider.class, true, false).length > 0;
     }
 
     private Stream<DataSource> dataSources() {
