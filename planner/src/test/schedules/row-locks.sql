@@ -238,3 +238,51 @@ a: SELECT * FROM t WHERE id = 1 FOR KEY SHARE
 --> a: [[1, 0]]
 a: SELECT * FROM t WHERE id = 2 FOR KEY SHARE
 --> a: error 40001
+
+-- WHERE CURRENT OF follows committed key changes, and does not change a new row with the key of a deleted one.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2), (3, 3)
+--> a: 3
+a: BEGIN; DECLARE c CURSOR FOR TABLE t; FETCH c
+--> a: [[1, 1]]
+b: UPDATE t SET id = 11 WHERE id = 1; DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (1, 0), (2, 0)
+--> b: 2
+a: UPDATE t SET n = n + 10 WHERE CURRENT OF c RETURNING *
+--> a: [[11, 11]]
+a: FETCH c
+--> a: [[2, 2]]
+a: DELETE FROM t WHERE CURRENT OF c
+a: FETCH c
+--> a: [[3, 3]]
+b: BEGIN; UPDATE t SET id = 13, n = 30 WHERE id = 3
+--> b: 1
+a: UPDATE t SET n = n + 1 WHERE CURRENT OF c RETURNING *
+--> a waits
+b: COMMIT
+--> a: [[13, 31]]
+a: DELETE FROM t WHERE CURRENT OF c RETURNING *
+--> a: [[13, 31]]
+a: COMMIT
+
+-- A locking cursor is positioned on the version that it has waited for.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2)
+--> a: 2
+b: BEGIN; DELETE FROM t WHERE id = 2; UPDATE t SET id = 2, n = 5 WHERE id = 1
+--> b: 1
+a: BEGIN; DECLARE c CURSOR FOR SELECT n FROM t FOR UPDATE; FETCH c
+--> a waits
+b: COMMIT
+--> a: [[5]]
+a: UPDATE t SET n = n + 1 WHERE CURRENT OF c RETURNING *
+--> a: [[2, 6]]
+a: COMMIT
+
+-- At REPEATABLE READ, WHERE CURRENT OF fails for a row that another transaction has changed.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1)
+--> a: 1
+a: BEGIN ISOLATION LEVEL REPEATABLE READ; DECLARE c CURSOR FOR TABLE t; FETCH c
+--> a: [[1, 1]]
+b: UPDATE t SET id = 2
+--> b: 1
+a: DELETE FROM t WHERE CURRENT OF c
+--> a: error 40001
+a: ROLLBACK

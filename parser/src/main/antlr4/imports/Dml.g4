@@ -51,16 +51,16 @@ multipleSource
     ;
 
 update
-    : UPDATE ONLY? qualifiedName (AS? identifier)? SET assignmentList
+    : UPDATE ONLY? qualifiedName (AS? alias=identifier)? SET assignmentList
         (FROM tableReference (COMMA tableReference)*)?
-        (WHERE where=expression)?
+        (WHERE (CURRENT OF cursor=identifier | where=expression))?
         returning?
     ;
 
 delete
-    : DELETE FROM ONLY? qualifiedName (AS? identifier)?
+    : DELETE FROM ONLY? qualifiedName (AS? alias=identifier)?
         (USING tableReference (COMMA tableReference)*)?
-        (WHERE where=expression)?
+        (WHERE (CURRENT OF cursor=identifier | where=expression))?
         returning?
     ;
 

@@ -533,7 +533,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public boolean supportsExtendedSQLGrammar() {
-        return false;
+        return true;
     }
 
     @Override
@@ -825,12 +825,12 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public boolean supportsPositionedDelete() {
-        return false;
+        return true;
     }
 
     @Override
     public boolean supportsPositionedUpdate() {
-        return false;
+        return true;
     }
 
     @Override

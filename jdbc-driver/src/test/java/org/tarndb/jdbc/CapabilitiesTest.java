@@ -48,8 +48,8 @@ class CapabilitiesTest {
             MinimumSQLGrammar: INSERT INTO t VALUES (1, 2); UPDATE t SET b = 3; SELECT DISTINCT a FROM t; DROP TABLE t
             MixedCaseIdentifiers: CREATE TABLE T (a int)
             MixedCaseQuotedIdentifiers: CREATE TABLE "T" (a int)
-            PositionedDelete: BEGIN; DECLARE c CURSOR FOR TABLE t; DELETE FROM t WHERE CURRENT OF c
-            PositionedUpdate ExtendedSQLGrammar: BEGIN; DECLARE c CURSOR FOR TABLE t; UPDATE t SET b = 1 WHERE CURRENT OF c
+            PositionedDelete: INSERT INTO t VALUES (1); BEGIN; DECLARE c CURSOR FOR TABLE t; MOVE c; DELETE FROM t WHERE CURRENT OF c
+            PositionedUpdate ExtendedSQLGrammar: INSERT INTO t VALUES (1); BEGIN; DECLARE c CURSOR FOR TABLE t; MOVE c; UPDATE t SET b = 1 WHERE CURRENT OF c
             ANSI92EntryLevelSQL CoreSQLGrammar: CREATE VIEW v AS SELECT * FROM t WITH CHECK OPTION
             ANSI92IntermediateSQL ANSI92FullSQL: CREATE COLLATION c FROM "C"
             RefCursors: SELECT NULL::refcursor

@@ -54,7 +54,7 @@ final class UnsupportedFeatures {
             new Feature(
                     "((?:ENABLE|DISABLE)(?: REPLICA| ALWAYS)? RULE|OWNER TO|REPLICA IDENTITY|CLUSTER ON|TABLESPACE)",
                     "$1"),
-            new Feature("(TABLESAMPLE|SYSTEM_USER|COLLATION FOR|WHERE CURRENT OF|WITHOUT OVERLAPS)", "$1"),
+            new Feature("(TABLESAMPLE|SYSTEM_USER|COLLATION FOR|WITHOUT OVERLAPS)", "$1"),
             new Feature("(SEARCH) (DEPTH|BREADTH) FIRST", "the SEARCH clause"),
             new Feature("CYCLE (\\S+ )+SET", "the CYCLE clause"),
             new Feature("COPY \\( (INSERT|UPDATE|DELETE|MERGE)", "COPY of $1"),

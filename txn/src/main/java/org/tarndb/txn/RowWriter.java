@@ -39,6 +39,7 @@ import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.RowCheck;
+import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementValues;
 import org.tarndb.txn.statement.TransactionState;
@@ -241,9 +242,11 @@ public final class RowWriter {
             if (newKeys == null) {
                 newKeys = new HashMap<>();
             }
-            if (statement.isOnlyWriter(table)) {
+            boolean isOnlyWriter = statement.isOnlyWriter(table);
+            if (isOnlyWriter) {
                 newKeys.put(LockKey.table(table.id()), KeyMoves.DELETED);
-            } else {
+            }
+            if (!isOnlyWriter || (transaction.tracksRows() && newKeys.size() < RowTracker.MAX_BULK_MOVES)) {
                 newKeys.putIfAbsent(LockKey.row(table.id(), key), newKey);
             }
         }

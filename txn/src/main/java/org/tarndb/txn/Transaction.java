@@ -33,6 +33,7 @@ import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.schema.OnlineChanges;
 import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementFrame;
 import org.tarndb.txn.statement.StatementRestart;
@@ -331,6 +332,11 @@ public final class Transaction {
         } finally {
             endStatement(frame, outer, done);
         }
+    }
+
+    /** Starts following the rows of a cursor that is about to choose its read version. */
+    public RowTracker trackRows() {
+        return state.trackRows();
     }
 
     private void suspendOuterStatement() {

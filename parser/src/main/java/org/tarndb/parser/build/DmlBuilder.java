@@ -6,6 +6,7 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.CurrentOf;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.RowConstructor;
@@ -39,6 +40,7 @@ import org.tarndb.parser.grammar.TarnParser.OverridingContext;
 import org.tarndb.parser.grammar.TarnParser.ReturningContext;
 import org.tarndb.parser.grammar.TarnParser.TargetListContext;
 import org.tarndb.parser.grammar.TarnParser.UpdateContext;
+import org.tarndb.parser.grammar.TarnParser;
 
 /** Builder for INSERT, UPDATE, DELETE and MERGE. */
 final class DmlBuilder {
@@ -141,10 +143,10 @@ final class DmlBuilder {
     Update update(UpdateContext context) {
         return new Update(
                 builders.names.qualified(context.qualifiedName()),
-                builders.names.optional(context.identifier()),
+                builders.names.optional(context.alias),
                 assignments(context.assignmentList()),
                 builders.tables.tables(context.tableReference()),
-                builders.expressions.optional(context.where),
+                condition(context.where, context.cursor),
                 returning(context.returning()),
                 builders.source.position(context));
     }
@@ -152,11 +154,17 @@ final class DmlBuilder {
     Delete delete(DeleteContext context) {
         return new Delete(
                 builders.names.qualified(context.qualifiedName()),
-                builders.names.optional(context.identifier()),
+                builders.names.optional(context.alias),
                 builders.tables.tables(context.tableReference()),
-                builders.expressions.optional(context.where),
+                condition(context.where, context.cursor),
                 returning(context.returning()),
                 builders.source.position(context));
+    }
+
+    private @Nullable Expression condition(
+            TarnParser.@Nullable ExpressionContext where, TarnParser.@Nullable IdentifierContext cursor) {
+        Identifier name = builders.names.optional(cursor);
+        return name == null ? builders.expressions.optional(where) : new CurrentOf(name, name.position());
     }
 
     Merge merge(MergeContext context) {

@@ -17,6 +17,7 @@ import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Comparison;
+import org.tarndb.parser.ast.expression.CurrentOf;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Exists;
 import org.tarndb.parser.ast.expression.Expression;
@@ -340,6 +341,11 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
     @Override
     public SqlBuffer visitJsonExpression(JsonExpression node) {
         return new JsonPrinter(out).expression(node);
+    }
+
+    @Override
+    public SqlBuffer visitCurrentOf(CurrentOf node) {
+        return out.add("CURRENT OF ").name(node.cursor());
     }
 
     @Override

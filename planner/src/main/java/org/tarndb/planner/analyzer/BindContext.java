@@ -15,14 +15,17 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.CurrentOf;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.Intrinsic;
@@ -100,6 +103,8 @@ public final class BindContext {
     private int sideEffects;
     private boolean locksRows;
     private boolean stateful;
+    private final Map<NamedTable, Expr> cursors = new IdentityHashMap<>(0);
+    private @Nullable Select cursorQuery;
 
     /** Creates a context. {@code parameters} is null if parameters are not allowed. */
     public BindContext(NameResolver names, @Nullable ParameterTypes parameters, Cancellation cancellation) {
@@ -222,6 +227,31 @@ public final class BindContext {
     /** Returns the relation of each FROM item through which a statement finds the rows to modify. Modifiable. */
     public Map<NamedTable, WriteTarget> targets() {
         return targets;
+    }
+
+    /** Restricts the target of a statement to the current row of a cursor, whose name may be in a variable. */
+    public void setCursor(NamedTable target, CurrentOf node) {
+        OutputColumn variable = variables == null ? null : variables.find(List.of(node.cursor().text()));
+        cursors.put(
+                target,
+                variable != null && variable.expr().type().kind() == TypeKind.REFCURSOR
+                        ? variable.expr()
+                        : new Literal(SqlType.TEXT, node.cursor().text()));
+    }
+
+    /** Returns the name of the cursor that selects the row of a FROM item, or null. */
+    public @Nullable Expr cursorOf(NamedTable item) {
+        return cursors.get(item);
+    }
+
+    /** Makes a SELECT return {@link CursorKeys}. */
+    public void setCursorQuery(@Nullable Select select) {
+        cursorQuery = select;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A subquery can be equal.
+    boolean isCursorQuery(Select select) {
+        return select == cursorQuery;
     }
 
     public ExpressionDomains domains() {

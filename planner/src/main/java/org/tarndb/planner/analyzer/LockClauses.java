@@ -84,7 +84,7 @@ public final class LockClauses {
         }
     }
 
-    private static List<Relation> relations(LockClause clause, RowScope row) {
+    static List<Relation> relations(LockClause clause, RowScope row) {
         if (clause.tables().isEmpty()) {
             return row.relations().stream()
                     .filter(relation -> !(relation.source() instanceof JsonTable))

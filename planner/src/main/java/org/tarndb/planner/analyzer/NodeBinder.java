@@ -21,6 +21,7 @@ import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Comparison;
+import org.tarndb.parser.ast.expression.CurrentOf;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Exists;
 import org.tarndb.parser.ast.expression.Expression;
@@ -156,6 +157,11 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     @Override
     public Expr visitWholeRow(WholeRow node) {
         return binder.wholeRow(node.table());
+    }
+
+    @Override
+    public Expr visitCurrentOf(CurrentOf node) {
+        throw errorAt(node, ErrorCode.SYNTAX_ERROR, "CURRENT OF is not allowed in this context");
     }
 
     @Override

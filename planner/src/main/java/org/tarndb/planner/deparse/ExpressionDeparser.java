@@ -27,6 +27,7 @@ import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Comparison;
+import org.tarndb.parser.ast.expression.CurrentOf;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Exists;
 import org.tarndb.parser.ast.expression.Expression;
@@ -550,6 +551,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     @Override
     public Term visitParameter(Parameter node) {
         return make(Form.SIMPLE, node, () -> out.add(queries.parameter(node.index())));
+    }
+
+    @Override
+    public Term visitCurrentOf(CurrentOf node) {
+        return make(Form.SIMPLE, node, () -> out.add(SqlPrinter.print(node)));
     }
 
     @Override

@@ -11,7 +11,9 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.view.ReadView;
 
 /**
  * The interface through which a function or a DO block executes nested statements. They share its transaction,
@@ -124,6 +126,12 @@ public interface NestedStatements {
         /** Moves to a row and returns it, or stops at either end and returns null. Throws OBJECT_NOT_IN_STATE. */
         @Nullable
         Rows moveTo(long row);
+
+        /**
+         * Returns the key that the current row of a table has in a view, or null if there is no such row. Throws
+         * INVALID_CURSOR_STATE unless the cursor is positioned on a row that comes from this table.
+         */
+        byte @Nullable [] currentKey(TableDef table, ReadView view);
 
         /** Returns a view that moves the cursor forward. Closing it leaves the cursor open. */
         Rows remainingRows();

@@ -28,12 +28,14 @@ public final class ParsedStatement {
     private final ParsedSql syntax;
     private final List<@Nullable SqlType> parameterTypes;
     private final @Nullable Variables variables;
+    private final boolean isCursor;
+    private volatile @Nullable ParsedStatement forCursor;
     private volatile @Nullable PlannedStatement cachedPlan;
     private volatile @Nullable Boolean readsReplicatedData;
 
     /** Creates an entry whose unqualified names resolve in {@code path}. */
     public ParsedStatement(String sql, SearchPath path, ParsedSql syntax) {
-        this(sql, path, syntax, List.of(), null);
+        this(sql, path, syntax, List.of(), null, false);
     }
 
     private ParsedStatement(
@@ -41,7 +43,9 @@ public final class ParsedStatement {
             SearchPath path,
             ParsedSql syntax,
             List<@Nullable SqlType> parameterTypes,
-            @Nullable Variables variables) {
+            @Nullable Variables variables,
+            boolean isCursor) {
+        this.isCursor = isCursor;
         this.variables = variables;
         this.sql = sql;
         this.path = path;
@@ -51,12 +55,26 @@ public final class ParsedStatement {
 
     /** Returns a copy, without a plan, that has explicit parameter types. */
     public ParsedStatement withParameterTypes(List<@Nullable SqlType> types) {
-        return new ParsedStatement(sql, path, syntax, types, variables);
+        return new ParsedStatement(sql, path, syntax, types, variables, false);
     }
 
     /** Returns a copy, without a plan, for a routine that has some variables. */
     public ParsedStatement withVariables(Variables visible) {
-        return new ParsedStatement(sql, path, syntax, List.of(), visible);
+        return new ParsedStatement(sql, path, syntax, List.of(), visible, false);
+    }
+
+    /** Returns the variant of a query whose plan also returns the keys of its rows, for WHERE CURRENT OF. */
+    public ParsedStatement forCursor() {
+        ParsedStatement variant = forCursor;
+        if (variant == null) {
+            variant = new ParsedStatement(sql, path, syntax, parameterTypes, variables, true);
+            forCursor = variant;
+        }
+        return variant;
+    }
+
+    public boolean isCursor() {
+        return isCursor;
     }
 
     public @Nullable Variables variables() {
@@ -70,7 +88,7 @@ public final class ParsedStatement {
 
     /** Returns a copy that reports another text to monitoring views. The copy must not be cached. */
     public ParsedStatement withSql(String text) {
-        return new ParsedStatement(text, path, syntax, parameterTypes, variables);
+        return new ParsedStatement(text, path, syntax, parameterTypes, variables, false);
     }
 
     /** Returns false for a query whose result does not depend on the other nodes of a cluster. */

@@ -55,6 +55,14 @@ final class DefaultNamedStatement implements NamedStatement {
         return prepared;
     }
 
+    /** See {@link DefaultPreparedSql#forCursor}. */
+    DefaultNamedStatement forCursor(Cancellation cancellation) {
+        return new DefaultNamedStatement(
+                prepared == null ? null : prepared.forCursor(cancellation),
+                new ArrayList<@Nullable SqlType>(parameterTypes),
+                declaredOids);
+    }
+
     @Nullable
     Statement syntax() {
         return prepared == null ? null : prepared.parsed().statement();

@@ -4,20 +4,28 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.RowBuffer;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.statement.RowTracker;
+import org.tarndb.txn.view.ReadView;
 
 /** The implementation of {@link Portal}, created by DECLARE or by the protocol's Bind message. */
 final class DefaultPortal implements Portal {
@@ -48,6 +56,12 @@ final class DefaultPortal implements Portal {
 
     /** The rows that have been read so far, if the portal can move backward. */
     private @Nullable RowBuffer history;
+
+    /** The current row with its {@link CursorKeys}, or null. */
+    private @Nullable Rows current;
+
+    /** The view of {@link #current} without the keys. Null until the first row, or if there are no keys. */
+    private @Nullable ForwardingRows visible;
 
     private long rowsRead;
 
@@ -101,6 +115,7 @@ final class DefaultPortal implements Portal {
     void buffer(UnaryOperator<Rows> materialize) {
         if (rows != null && !failed) {
             failed = true;
+            current = null;
             rows = materialize.apply(rows);
             failed = false;
         }
@@ -124,7 +139,7 @@ final class DefaultPortal implements Portal {
      * @param onDemand whether the caller may stop reading at any row
      */
     void run(boolean onDemand) {
-        if (failed || (started && !command.isEmpty() && statement.columns().isEmpty())) {
+        if (failed || (started && !command.isEmpty() && !statement.returnsRows())) {
             throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "portal cannot be run");
         }
         if (!started) {
@@ -176,6 +191,81 @@ final class DefaultPortal implements Portal {
 
     @Override
     public @Nullable Rows nextRow() {
+        current = null;
+        current = readRow();
+        return current == null ? null : withoutKeys(current);
+    }
+
+    private Rows withoutKeys(Rows row) {
+        DefaultPreparedSql prepared = statement.prepared();
+        if (prepared == null || prepared.tracker() == null) {
+            return row;
+        }
+        if (visible == null) {
+            List<ResultColumn> columns = statement.columns();
+            visible = new ForwardingRows(row) {
+                @Override
+                public List<ResultColumn> columns() {
+                    return columns;
+                }
+
+                @Override
+                public boolean next() {
+                    throw new UnsupportedOperationException("only the portal can move");
+                }
+
+                @Override
+                public void close() {}
+            };
+        }
+        visible.source = row;
+        return visible;
+    }
+
+    /** See {@link NestedStatements.Cursor#currentKey}. */
+    byte @Nullable [] currentKey(String name, TableDef table, ReadView view) {
+        DefaultPreparedSql prepared = statement.prepared();
+        if (prepared == null || query == null) {
+            throw invalidState(name, "is not a SELECT query");
+        }
+        if (lifetime == Lifetime.UNTIL_CLOSED) {
+            throw invalidState(name, "is held from a previous transaction");
+        }
+        Catalog catalog = query.catalog();
+        List<ResultColumn> columns = query.plan().columns();
+        int[] keys = IntStream.range(statement.columns().size(), columns.size())
+                .filter(i -> catalog.object(Objects.requireNonNull(columns.get(i).table())) instanceof TableDef read
+                        && read.id() == table.id())
+                .toArray();
+        RowTracker tracker = prepared.tracker();
+        Statement syntax = prepared.parsed().statement();
+        if (keys.length == 0
+                && query.usesTable(table.id())
+                && (CursorKeys.isIndirect(syntax, table) || (tracker == null && CursorKeys.selectOf(syntax) != null))) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "WHERE CURRENT OF is not supported for cursor \"" + name + "\"")
+                    .withHint("Use DECLARE or OPEN, with a query that selects directly from the table.");
+        }
+        if (keys.length != 1 || tracker == null) {
+            throw invalidState(
+                    name,
+                    CursorKeys.locks(syntax)
+                            ? "does not lock " + table.describe() + " exactly once"
+                            : "is not a simply updatable scan of " + table.describe());
+        }
+        if (current == null) {
+            throw invalidState(name, "is not positioned on a row");
+        }
+        byte[] key = (byte[]) current.get(keys[0]);
+        return key == null ? null : tracker.follow(table, key, view);
+    }
+
+    private static TarnException invalidState(String name, String problem) {
+        return new TarnException(ErrorCode.INVALID_CURSOR_STATE, "cursor \"" + name + "\" " + problem);
+    }
+
+    private @Nullable Rows readRow() {
         if (history != null && position < rowsRead) {
             history.moveTo(position++);
             return history;
@@ -213,14 +303,15 @@ final class DefaultPortal implements Portal {
         run(true);
         if (history != null) {
             position = row <= 0 ? 0 : Math.min(row - 1, rowsRead);
+            current = null;
         } else if (row <= position && position > 0) {
             throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "cursor can only scan forward");
         }
-        Rows current = null;
-        while (position < row && (current = nextRow()) != null) {
+        Rows found = null;
+        while (position < row && (found = nextRow()) != null) {
             cancellation.throwIfCancelled();
         }
-        return current;
+        return found;
     }
 
     /** Returns whether the statement is a command, such as BACKUP, which a late cancel request cannot undo. */
@@ -249,12 +340,12 @@ final class DefaultPortal implements Portal {
 
     /** Returns a view of the remaining rows. Closing it leaves the portal open. */
     Rows remainingRows() {
-        return new ForwardingRows(rows == null ? new ListRows(statement.columns(), List.of()) : rows) {
+        return new ForwardingRows(rows == null ? new ListRows(statement.columns(), List.of()) : withoutKeys(rows)) {
             @Override
             public boolean next() {
-                Rows current = nextRow();
-                source = current == null ? source : current;
-                return current != null;
+                Rows row = nextRow();
+                source = row == null ? source : row;
+                return row != null;
             }
 
             @Override

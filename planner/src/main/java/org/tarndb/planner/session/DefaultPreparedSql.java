@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.Parameters;
@@ -35,6 +36,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.statement.RowTracker;
 
 /**
  * A prepared statement that remembers its most recent plan, so that executing it again needs no cache lookup. Not
@@ -53,6 +55,11 @@ final class DefaultPreparedSql implements PreparedSql {
     private boolean fixedTypes;
     /** The arguments of a generic plan, or null if the plan was created for this statement's own text. */
     private @Nullable Parameters literals;
+
+    /** The statement that {@link #forCursor} has last planned, or null. */
+    private @Nullable DefaultPreparedSql cursorTemplate;
+
+    private @Nullable RowTracker tracker;
 
     DefaultPreparedSql(DefaultSession session, ParsedStatement parsed, PlannedStatement planned) {
         this.session = session;
@@ -90,6 +97,32 @@ final class DefaultPreparedSql implements PreparedSql {
         }
         fixedTypes = true;
         return this;
+    }
+
+    /** Returns the statement for one cursor, which returns {@link CursorKeys} if its query can have any. */
+    DefaultPreparedSql forCursor(Cancellation cancellation) {
+        followSearchPath(cancellation);
+        if (CursorKeys.selectOf(parsed.statement()) == null
+                || !isTyped()
+                || session.transaction().commitsEachStatement()) {
+            return this;
+        }
+        ParsedStatement variant = parsed.forCursor();
+        DefaultPreparedSql template = cursorTemplate;
+        if (template == null || template.parsed != variant || !session.preparer().canUse(template.planned)) {
+            template = session.preparer().prepare(variant, cancellation);
+            cursorTemplate = template;
+        }
+        DefaultPreparedSql cursor = new DefaultPreparedSql(session, variant, template.planned);
+        cursor.fixedTypes = fixedTypes;
+        cursor.tracker = session.transaction().current().trackRows();
+        return cursor;
+    }
+
+    /** Returns the tracker of the rows, if {@link #forCursor} has created this statement. */
+    @Nullable
+    RowTracker tracker() {
+        return tracker;
     }
 
     /** Returns the privileges that the statement needs. Those of an untyped statement are known once it has run. */
@@ -250,7 +283,10 @@ final class DefaultPreparedSql implements PreparedSql {
 
     @Override
     public List<ResultColumn> columns() {
-        return planned.plan().columns();
+        List<ResultColumn> columns = planned.plan().columns();
+        return parsed.isCursor()
+                ? columns.stream().filter(column -> !CursorKeys.isKey(column)).toList()
+                : columns;
     }
 
     @Override

@@ -6,9 +6,11 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.function.NestedStatements;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.view.ReadView;
 
 /** A cursor of the session, as a routine uses it during the statement that {@code cancellation} belongs to. */
 record PortalCursor(SessionObjects objects, String name, DefaultPortal portal, Cancellation cancellation)
@@ -39,6 +41,11 @@ record PortalCursor(SessionObjects objects, String name, DefaultPortal portal, C
         try (Cancellation.Registration link = portal.cancellation().follow(cancellation)) {
             return portal.moveTo(row);
         }
+    }
+
+    @Override
+    public byte @Nullable [] currentKey(TableDef table, ReadView view) {
+        return portal.currentKey(name, table, view);
     }
 
     @Override

@@ -20,6 +20,7 @@ import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.SetTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
+import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
@@ -58,6 +59,7 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.schema.OnlineDdl;
+import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.StackDepth;
 import org.tarndb.txn.view.ReadView;
 
@@ -461,6 +463,10 @@ final class StatementExecutor {
         }
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
         context.setView(view);
+        RowTracker tracker = prepared.tracker();
+        if (tracker != null) {
+            tracker.setView(view);
+        }
         boolean eager = plan instanceof EagerQueryPlan;
         Plan operators = plan.operators();
         if ((mode.isCursor() || limit > 0) && operators != null && (eager || calls > 0)) {
@@ -480,6 +486,10 @@ final class StatementExecutor {
         }
         Rows rows = write(prepared, context.cancellation(), scope -> {
             StatementPlan plan = lockedPlan(prepared, scope, context);
+            RowTracker tracker = prepared.tracker();
+            if (tracker != null && !CursorKeys.locks(prepared.parsed().statement())) {
+                tracker.setView(scope.view());
+            }
             Rows locked = plan instanceof LockingPlan locking
                     ? open(locking, prepared.sql(), scope, context, mode, limit)
                     : ((QueryPlan) plan).open(scope.view(), context);
@@ -920,7 +930,7 @@ final class StatementExecutor {
             if (!readOnly) {
                 joinTransaction();
             }
-            DefaultPreparedSql prepared = (DefaultPreparedSql) query;
+            DefaultPreparedSql prepared = ((DefaultPreparedSql) query).forCursor(caller.cancellation());
             DefaultPortal portal = new DefaultPortal(
                     new DefaultNamedStatement(prepared, List.of(), new int[0]),
                     values,

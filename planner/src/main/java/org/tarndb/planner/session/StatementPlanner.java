@@ -15,6 +15,7 @@ import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.ShowCatalog;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -75,7 +76,11 @@ record StatementPlanner(
     }
 
     StatementPlan query(Query node) {
-        return QueryPlanners.planQuery(node, queries());
+        QueryPlanner planner = queries();
+        if (parsed.isCursor()) {
+            planner.context().setCursorQuery(CursorKeys.selectOf(node));
+        }
+        return QueryPlanners.planQuery(node, planner);
     }
 
     StatementPlan dml(Statement node) {

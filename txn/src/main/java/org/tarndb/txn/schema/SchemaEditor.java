@@ -48,6 +48,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.DdlRecorder;
+import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionState;
@@ -524,8 +525,14 @@ public final class SchemaEditor {
                 }
             }
             statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
+            forgetKeys(table);
         }
         transaction.advanceReadVersion(statement.tip());
+    }
+
+    /** Tells the cursors of other transactions that a table's keys no longer identify the rows that they have read. */
+    void forgetKeys(TableDef table) {
+        transaction.addKeyMoves(Map.of(LockKey.table(table.id()), KeyMoves.DELETED));
     }
 
     private static TarnException referencedError(TableDef table, ForeignKeyReference reference) {

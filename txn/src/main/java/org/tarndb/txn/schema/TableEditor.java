@@ -218,6 +218,9 @@ final class TableEditor {
             TableAlteration.@Nullable ChangeType changed) {
         TableRewriter.requireNoBuild(table);
         schema.requireNoPendingEvents(table);
+        if (changed != null && table.primaryKey().contains(changed.ordinal())) {
+            schema.forgetKeys(table);
+        }
         TableAlteration.Using using = changed == null ? null : changed.using();
         DdlRecorder recorder = statement.recorder();
         JobDef.Environment environment = JobPlanner.environment(

@@ -19,7 +19,8 @@ import org.tarndb.txn.lock.LockKey;
  * cursor cannot fill the heap. A statement that has lost the list cannot continue if a key has changed meanwhile, and
  * otherwise takes a row with the same key for the newest version.
  *
- * <p>A transaction that has locked a whole table records the table's lock key instead of each row.
+ * <p>A transaction that has locked a whole table records the table's lock key instead of each row. So do TRUNCATE and
+ * a rewrite.
  */
 public final class KeyMoves {
     /** The new key of a deleted row, which must not be confused with a later row that reuses its key. */
@@ -109,6 +110,11 @@ public final class KeyMoves {
             return index == null || hasMoved(index, row) || hasMoved(index, LockKey.table(row.objectId()));
         }
 
+        boolean isKnownToHaveMoved(LockKey key) {
+            Index index = index();
+            return index != null && hasMoved(index, key);
+        }
+
         private boolean hasMoved(Index index, LockKey key) {
             return new Chain(index.find(key, readCsn), readCsn).follow(key) != null;
         }
@@ -159,9 +165,14 @@ public final class KeyMoves {
 
         /** Returns the next key of a locked row, {@link #DELETED}, or null if the row still has this key. */
         public byte @Nullable [] follow(LockKey row) {
+            return follow(row, Long.MAX_VALUE);
+        }
+
+        /** Follows a row, which need not be locked, through the commits up to a CSN. */
+        byte @Nullable [] follow(LockKey row, long lastCsn) {
             for (Node next; (next = position.next) != null; ) {
                 PendingCommit commit = position.commit;
-                boolean applies = position.csn > readCsn && (commit == null || commit.rollbackCause() == null);
+                boolean applies = position.csn > readCsn && position.csn <= lastCsn && (commit == null || commit.rollbackCause() == null);
                 byte[] newKey = applies ? position.newKeys.get(row) : null;
                 position = next;
                 if (newKey != null) {

@@ -90,6 +90,7 @@ public final class TransactionState extends ActiveTransaction {
 
     private NotificationQueue.@Nullable Batch notifications;
     private long keyMoveBytes;
+    private boolean tracksRows;
     private long sideEffects;
     private long lastEventNumber;
 
@@ -333,6 +334,16 @@ public final class TransactionState extends ActiveTransaction {
     public void addKeyMoves(Map<LockKey, byte[]> newKeys) {
         keyMoves.add(newKeys);
         keyMoveBytes += KEY_MOVE_BYTES * (newKeys.size() + 2);
+    }
+
+    /** Starts following the rows of a cursor that is about to choose its read version. */
+    public RowTracker trackRows() {
+        tracksRows = true;
+        return new RowTracker(this, keyMoves);
+    }
+
+    public boolean tracksRows() {
+        return tracksRows;
     }
 
     /** Announces a prepared commit to the statements that wait for its locks. Must precede their release. */

@@ -15,6 +15,7 @@ public sealed interface Expression extends Node
                 Collate,
                 ColumnReference,
                 Comparison,
+                CurrentOf,
                 DefaultValue,
                 Exists,
                 FieldSelection,

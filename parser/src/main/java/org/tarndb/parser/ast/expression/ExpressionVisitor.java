@@ -24,6 +24,8 @@ public interface ExpressionVisitor<R extends @Nullable Object> {
 
     R visitComparison(Comparison node);
 
+    R visitCurrentOf(CurrentOf node);
+
     R visitDefaultValue(DefaultValue node);
 
     R visitExists(Exists node);

@@ -15,6 +15,7 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.CurrentOf;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.RowConstructor;
@@ -60,6 +61,7 @@ import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.catalog.ViewDef.CheckOption;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 
@@ -283,6 +285,13 @@ public final class DmlPlanner {
             List<TableReference> from,
             @Nullable Expression where,
             BiFunction<ModifyScope, ExpressionBinder, List<Action>> bindActions) {
+        if (where instanceof CurrentOf cursor) {
+            if (relation.relation() instanceof ViewDef) {
+                throw StatementErrors.unsupported("WHERE CURRENT OF on a view", cursor);
+            }
+            planner.context().setCursor(reference, cursor);
+            return modify(operation, from, null, bindActions);
+        }
         Plan source = planner.planSource(Select.of(List.of(), from, where, reference.position()), (row, binder) -> {
             ModifyScope scope = new ModifyScope(
                     row,

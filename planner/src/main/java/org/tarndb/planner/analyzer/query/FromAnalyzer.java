@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -41,7 +42,9 @@ import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.exec.modify.Recheck;
+import org.tarndb.planner.exec.scan.CursorLookup;
 import org.tarndb.planner.exec.scan.ParameterScan;
+import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.scan.UnpopulatedScan;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.Expr;
@@ -175,6 +178,16 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
     }
 
     private FromItem scan(WriteTarget target, NamedTable node) {
+        Expr cursor = environment.context().cursorOf(node);
+        if (cursor != null) {
+            TableDef table = target.table();
+            List<Integer> columns = IntStream.range(0, table.columns().size() + 2)
+                    .mapToObj(field -> TableColumns.ofField(table, field))
+                    .toList();
+            RelNode row = OperatorRel.leaf(
+                    environment.compilation().cluster(), CursorLookup.of(table, cursor, columns), List.of(cursor));
+            return new FromItem(row, target.scanScope(node), false);
+        }
         ViewDef triggered = target.triggeredView();
         RelNode rows = triggered == null
                 ? environment.compilation().scan(new CatalogTable(target.table(), null))

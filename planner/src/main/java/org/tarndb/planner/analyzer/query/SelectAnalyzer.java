@@ -17,6 +17,7 @@ import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.QueryExpression.RowLimit;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.LockClauses;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -67,6 +68,12 @@ final class SelectAnalyzer {
         ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs);
         Grouping grouping = keys == null ? implicitGrouping() : keys;
         checkLocking(clauses.locks(), grouping != null);
+        if (grouping == null
+                && !select.distinct()
+                && select.distinctOn().isEmpty()
+                && calls.ofKind(CallKind.values()).isEmpty()) {
+            outputs.columns().addAll(CursorKeys.of(select, clauses.locks(), from.row(), environment.context()));
+        }
 
         List<Expr> needed = new ArrayList<>(result.expressions());
         needed.addAll(List.of(having, qualify));

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.simple;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.DeferredScope;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.LockClauses;
@@ -24,6 +26,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.scan.CountRows;
+import org.tarndb.planner.exec.scan.CursorLookup;
 import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.scan.ValuesScan;
@@ -127,7 +130,8 @@ public final class SimpleSelectPlanner {
         if (count != null) {
             return count;
         }
-        List<OutputColumn> outputs = outputs(row);
+        List<OutputColumn> outputs = new ArrayList<>(outputs(row));
+        outputs.addAll(CursorKeys.of(select, locks, row, context));
         Plan plan = planScan(table, row, locks, () -> OutputColumn.exprs(outputs));
         return plan == null ? null : new PlannedQuery(plan, OutputColumn.columns(outputs));
     }
@@ -180,7 +184,8 @@ public final class SimpleSelectPlanner {
         }
         List<Expr> values = outputs.get().stream().map(scanned::defer).toList();
         LockRows.Locks locked = LockClauses.resolve(locks, row, context, scanned);
-        Plan plan = scan(table, access);
+        Expr cursor = context.cursorOf((NamedTable) select.from().get(0));
+        Plan plan = cursor == null ? scan(table, access) : CursorLookup.of(table, cursor, scannedColumns(table));
         if (locked != null) {
             plan = new LockRows(plan, locked);
         }
@@ -214,14 +219,17 @@ public final class SimpleSelectPlanner {
 
     private Plan scan(TableDef table, KeyAccess access) {
         Expr filter = access.residual().isEmpty() ? null : scanned.defer(Logical.and(access.residual()));
-        List<Integer> columns = scanned.expressions().stream()
-                .map(column -> TableColumns.ofField(table, ((ColumnRef) column).index()))
-                .toList();
         return access.plan(
-                columns,
+                scannedColumns(table),
                 ScanOrder.FORWARD,
                 filter,
                 access.isUniqueLookup() ? 1 : access.isBounded() ? RANGE_SCAN_ESTIMATE : FULL_SCAN_ESTIMATE);
+    }
+
+    private List<Integer> scannedColumns(TableDef table) {
+        return scanned.expressions().stream()
+                .map(column -> TableColumns.ofField(table, ((ColumnRef) column).index()))
+                .toList();
     }
 
     /** Abandons the fast path when the binder meets a subquery or a function that is not scalar. */

@@ -48,18 +48,18 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return new SingleBatchOperator(() -> find(context));
+        return new SingleBatchOperator(() -> read(table, encodeKey(table.keyCodec(), key, context), columns, context));
     }
 
-    private @Nullable Batch find(ExecutionContext context) {
+    /** Reads the row with an encoded key. Returns null if there is none, or the key is null. */
+    static @Nullable Batch read(TableDef table, byte @Nullable [] key, List<Integer> outputs, ExecutionContext context) {
         TableView view = context.table(table);
-        byte[] key = encodeKey(table.keyCodec(), this.key, context);
         byte[] row = key == null ? null : view.get(key);
         if (key == null || row == null) {
             return null;
         }
         context.onRowsRead(1);
-        RowDecoder decoder = new RowDecoder(table, view.largeValues(), this.columns);
+        RowDecoder decoder = new RowDecoder(table, view.largeValues(), outputs);
         ColumnVector[] columns = new ColumnVector[decoder.columnCount()];
         Batch batch = Batch.of(columns, 1);
         byte[][] rows = {row};

@@ -1,0 +1,133 @@
+package org.tarndb.txn.statement;
+
+import java.lang.ref.SoftReference;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.VersionReadView;
+
+/**
+ * The means of finding the rows of a cursor after their primary keys have changed, and of not confusing a deleted row
+ * with a later one that has its key. It follows the {@link KeyMoves} of other transactions, and then those of its own.
+ * Not thread-safe.
+ */
+public final class RowTracker {
+    /** The number of moves that a statement records for cursors, although it has locked their whole table. */
+    public static final int MAX_BULK_MOVES = 256;
+
+    private final TransactionState transaction;
+    private final SoftReference<KeyMoves.Node> start;
+    private final List<Map<LockKey, byte[]>> ownMoves;
+    private final int firstOwnMove;
+
+    /** The commits since the cursor's read version. Null if it locks its rows or has the transaction's snapshot. */
+    private KeyMoves.@Nullable Reader commits;
+
+    private Catalog readCatalog = Catalog.empty();
+
+    /** The first batch of own moves with each key, so that a loop does not search all earlier batches for each row. */
+    private final Map<LockKey, Integer> firstBatches = new HashMap<>();
+
+    private int indexedEnd;
+    private @Nullable Map<LockKey, byte[]> lastIndexed;
+
+    RowTracker(TransactionState transaction, List<Map<LockKey, byte[]>> ownMoves) {
+        this.transaction = transaction;
+        this.start = transaction.context().keyMoves.start();
+        this.ownMoves = ownMoves;
+        this.firstOwnMove = ownMoves.size();
+        this.indexedEnd = firstOwnMove;
+    }
+
+    /** Sets the data of a cursor that does not lock its rows. */
+    public void setView(ReadView view) {
+        if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+            commits = transaction.context().keyMoves.new Reader(start, view.csn());
+            readCatalog = ((VersionReadView) view).version().catalog();
+        }
+    }
+
+    /**
+     * Returns the key that a row of the cursor has in a later view, or null if the row has been deleted.
+     *
+     * @throws TarnException SERIALIZATION_FAILURE or FEATURE_NOT_SUPPORTED if a bulk change has obscured the answer
+     */
+    public byte @Nullable [] follow(TableDef table, byte[] readKey, ReadView view) {
+        byte[] key = commits == null ? readKey : followCommits(commits, table, readKey, view);
+        indexOwnMoves();
+        LockKey whole = LockKey.table(table.id());
+        int first = Math.min(
+                firstBatches.getOrDefault(LockKey.row(table.id(), key), indexedEnd),
+                firstBatches.getOrDefault(whole, indexedEnd));
+        for (int i = first; i < indexedEnd && key != KeyMoves.DELETED; i++) {
+            byte[] newKey = ownMoves.get(i).get(LockKey.row(table.id(), key));
+            if (newKey == null && isIncomplete(ownMoves.get(i)) && ownMoves.get(i).containsKey(whole)) {
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "WHERE CURRENT OF after a bulk deletion or key change in " + table.describe()
+                                + " is not supported");
+            }
+            key = newKey == null ? key : newKey;
+        }
+        return key == KeyMoves.DELETED ? null : key;
+    }
+
+    private byte[] followCommits(KeyMoves.Reader log, TableDef table, byte[] readKey, ReadView view) {
+        KeyMoves.Chain chain = log.chainOf(LockKey.row(table.id(), readKey));
+        LockKey whole = LockKey.table(table.id());
+        TableDef before = readCatalog.table(table.id());
+        TableDef after = ((VersionReadView) view).version().catalog().table(table.id());
+        if (chain == null
+                || log.isKnownToHaveMoved(whole)
+                || (before != null && after != null && !keyOf(before).equals(keyOf(after)))) {
+            throw new TarnException(
+                            ErrorCode.SERIALIZATION_FAILURE,
+                            "could not find the row of the cursor because of a concurrent change to "
+                                    + table.describe())
+                    .withHint("Declare the cursor FOR UPDATE.");
+        }
+        byte[] key = readKey;
+        for (byte[] next;
+                key != KeyMoves.DELETED && (next = chain.follow(LockKey.row(table.id(), key), view.csn())) != null; ) {
+            key = next;
+        }
+        return key;
+    }
+
+    private static List<?> keyOf(TableDef table) {
+        return table.primaryKey().stream()
+                .map(ordinal -> List.of(
+                        table.columnNumber(ordinal), table.columns().get(ordinal).type()))
+                .toList();
+    }
+
+    private static boolean isIncomplete(Map<LockKey, byte[]> batch) {
+        return batch.size() >= MAX_BULK_MOVES;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A rollback replaces batches.
+    private void indexOwnMoves() {
+        if (lastIndexed != null && (indexedEnd > ownMoves.size() || ownMoves.get(indexedEnd - 1) != lastIndexed)) {
+            firstBatches.clear();
+            indexedEnd = firstOwnMove;
+            lastIndexed = null;
+        }
+        for (; indexedEnd < ownMoves.size(); indexedEnd++) {
+            Map<LockKey, byte[]> batch = ownMoves.get(indexedEnd);
+            for (LockKey key : batch.keySet()) {
+                if (key.kind() != LockKey.Kind.TABLE || isIncomplete(batch)) {
+                    firstBatches.putIfAbsent(key, indexedEnd);
+                }
+            }
+            lastIndexed = batch;
+        }
+    }
+}
