@@ -72,6 +72,24 @@ class BulkModelTest {
             List.of("SELECT * FROM p ORDER BY 1", "SELECT * FROM c ORDER BY 1", "SELECT * FROM d ORDER BY 1");
 
     @Test
+    void cursorFollowsItsRowsAfterEscalation(@TempDir Path directory) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(
+                        "jdbc:tarn:" + directory + ";sync=off;default_engine=lsm;memtable_size=32KB;memory_limit=1MB");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t SELECT generate_series(1, 1500)");
+            statement.execute("BEGIN; UPDATE t SET id = id; DECLARE c CURSOR FOR TABLE t; MOVE c");
+            statement.execute("UPDATE t SET id = 0 WHERE CURRENT OF c; INSERT INTO t VALUES (1)");
+            assertEquals(1, statement.executeUpdate("DELETE FROM t WHERE CURRENT OF c"));
+            assertEquals(1, statement.executeUpdate("DELETE FROM t WHERE id <= 1"));
+            statement.execute("MOVE 1000 FROM c; UPDATE t SET id = -id");
+            assertEquals(
+                    "0A000",
+                    assertThrows(SQLException.class, () -> statement.execute("DELETE FROM t WHERE CURRENT OF c"))
+                            .getSQLState());
+        }
+    }
+
+    @Test
     @Tag("both-tiers")
     void matchesDatabaseThatDoesNotSpill(@TempDir Path directory) throws SQLException {
         for (int seed = 0; seed < Sweep.count(1, 2); seed++) {

@@ -205,7 +205,7 @@ class ClusterTest {
         assertEquals(cluster.run(follower, sum), cluster.run(leader, sum));
         assertEquals("committed", cluster.run(follower, "SELECT tarn_transaction_status('" + unchanged + "')"));
         cluster.run(follower, "ALTER JOB slow SET (max_rows_per_second = DEFAULT)");
-        awaitBuildOnAllNodes(follower, "is_built = 'YES'");
+        awaitBuildOnAllNodes(follower, "name = 'slow' AND is_built = 'YES'");
         assertFails("42710", "ann", () -> cluster.run(follower, "CREATE USER ann"));
         Path backups = directory.resolve("backups");
         cluster.run(follower, "SET DATABASE archive '" + backups + "'");

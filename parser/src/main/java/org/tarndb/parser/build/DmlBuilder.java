@@ -23,6 +23,7 @@ import org.tarndb.parser.ast.statement.Merge.MergeAction;
 import org.tarndb.parser.ast.statement.Merge.MergeBranch;
 import org.tarndb.parser.ast.statement.Merge.MergeBranch.Match;
 import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.AssignableContext;
 import org.tarndb.parser.grammar.TarnParser.AssignmentContext;
 import org.tarndb.parser.grammar.TarnParser.AssignmentListContext;
@@ -40,7 +41,6 @@ import org.tarndb.parser.grammar.TarnParser.OverridingContext;
 import org.tarndb.parser.grammar.TarnParser.ReturningContext;
 import org.tarndb.parser.grammar.TarnParser.TargetListContext;
 import org.tarndb.parser.grammar.TarnParser.UpdateContext;
-import org.tarndb.parser.grammar.TarnParser;
 
 /** Builder for INSERT, UPDATE, DELETE and MERGE. */
 final class DmlBuilder {

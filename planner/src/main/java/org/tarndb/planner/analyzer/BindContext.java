@@ -231,7 +231,8 @@ public final class BindContext {
 
     /** Restricts the target of a statement to the current row of a cursor, whose name may be in a variable. */
     public void setCursor(NamedTable target, CurrentOf node) {
-        OutputColumn variable = variables == null ? null : variables.find(List.of(node.cursor().text()));
+        OutputColumn variable =
+                variables == null ? null : variables.find(List.of(node.cursor().text()));
         cursors.put(
                 target,
                 variable != null && variable.expr().type().kind() == TypeKind.REFCURSOR

@@ -63,14 +63,17 @@ public final class CursorKeys {
                 : locks.stream()
                         .flatMap(clause -> LockClauses.relations(clause, row).stream())
                         .distinct();
-        return items.flatMap(item -> item.table() != null
-                                && item.source() instanceof NamedTable named
-                                && named.asOf() == null
-                        ? Stream.of(new OutputColumn(
-                                item.hidden().get(0),
-                                new ResultColumn(
-                                        LABEL, LABEL, SqlType.BYTEA, true, item.table().name())))
-                        : Stream.empty())
+        return items.flatMap(item ->
+                        item.table() != null && item.source() instanceof NamedTable named && named.asOf() == null
+                                ? Stream.of(new OutputColumn(
+                                        item.hidden().get(0),
+                                        new ResultColumn(
+                                                LABEL,
+                                                LABEL,
+                                                SqlType.BYTEA,
+                                                true,
+                                                item.table().name())))
+                                : Stream.empty())
                 .toList();
     }
 }

@@ -91,7 +91,8 @@ record VariableBinder(Variables variables, BindContext context) {
         return type.kind() == TypeKind.ROW ? type.fields() : null;
     }
 
-    @Nullable OutputColumn find(List<String> name) {
+    @Nullable
+    OutputColumn find(List<String> name) {
         Integer index = variables.names().get(name);
         if (index == null) {
             return null;

@@ -234,8 +234,9 @@ final class DefaultPortal implements Portal {
         Catalog catalog = query.catalog();
         List<ResultColumn> columns = query.plan().columns();
         int[] keys = IntStream.range(statement.columns().size(), columns.size())
-                .filter(i -> catalog.object(Objects.requireNonNull(columns.get(i).table())) instanceof TableDef read
-                        && read.id() == table.id())
+                .filter(i ->
+                        catalog.object(Objects.requireNonNull(columns.get(i).table())) instanceof TableDef read
+                                && read.id() == table.id())
                 .toArray();
         RowTracker tracker = prepared.tracker();
         Statement syntax = prepared.parsed().statement();

@@ -109,7 +109,9 @@ final class DefaultPreparedSql implements PreparedSql {
         }
         ParsedStatement variant = parsed.forCursor();
         DefaultPreparedSql template = cursorTemplate;
-        if (template == null || template.parsed != variant || !session.preparer().canUse(template.planned)) {
+        if (template == null
+                || template.parsed != variant
+                || !session.preparer().canUse(template.planned)) {
             template = session.preparer().prepare(variant, cancellation);
             cursorTemplate = template;
         }

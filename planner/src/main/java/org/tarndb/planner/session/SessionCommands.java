@@ -283,7 +283,10 @@ final class SessionCommands {
             throw StatementErrors.unsupported("a locking clause in a cursor WITH HOLD", node.name());
         }
         DefaultPortal cursor = new DefaultPortal(
-                query.forCursor(control.cancellation()), control.context().parameters().copy(), column -> false, session.newCancellation());
+                query.forCursor(control.cancellation()),
+                control.context().parameters().copy(),
+                column -> false,
+                session.newCancellation());
         if (node.hold()) {
             cursor.setLifetime(autoCommits ? Lifetime.UNTIL_CLOSED : Lifetime.UNTIL_ROLLBACK);
         }

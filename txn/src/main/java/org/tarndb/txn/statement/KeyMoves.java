@@ -172,7 +172,9 @@ public final class KeyMoves {
         byte @Nullable [] follow(LockKey row, long lastCsn) {
             for (Node next; (next = position.next) != null; ) {
                 PendingCommit commit = position.commit;
-                boolean applies = position.csn > readCsn && position.csn <= lastCsn && (commit == null || commit.rollbackCause() == null);
+                boolean applies = position.csn > readCsn
+                        && position.csn <= lastCsn
+                        && (commit == null || commit.rollbackCause() == null);
                 byte[] newKey = applies ? position.newKeys.get(row) : null;
                 position = next;
                 if (newKey != null) {

@@ -69,7 +69,9 @@ public final class RowTracker {
                 firstBatches.getOrDefault(whole, indexedEnd));
         for (int i = first; i < indexedEnd && key != KeyMoves.DELETED; i++) {
             byte[] newKey = ownMoves.get(i).get(LockKey.row(table.id(), key));
-            if (newKey == null && isIncomplete(ownMoves.get(i)) && ownMoves.get(i).containsKey(whole)) {
+            if (newKey == null
+                    && isIncomplete(ownMoves.get(i))
+                    && ownMoves.get(i).containsKey(whole)) {
                 throw new TarnException(
                         ErrorCode.FEATURE_NOT_SUPPORTED,
                         "WHERE CURRENT OF after a bulk deletion or key change in " + table.describe()
@@ -105,7 +107,8 @@ public final class RowTracker {
     private static List<?> keyOf(TableDef table) {
         return table.primaryKey().stream()
                 .map(ordinal -> List.of(
-                        table.columnNumber(ordinal), table.columns().get(ordinal).type()))
+                        table.columnNumber(ordinal),
+                        table.columns().get(ordinal).type()))
                 .toList();
     }
 

@@ -60,8 +60,8 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef.Event;
-import org.tarndb.storage.catalog.ViewDef.CheckOption;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.catalog.ViewDef.CheckOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 

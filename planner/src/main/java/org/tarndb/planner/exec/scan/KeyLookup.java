@@ -52,7 +52,8 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
     }
 
     /** Reads the row with an encoded key. Returns null if there is none, or the key is null. */
-    static @Nullable Batch read(TableDef table, byte @Nullable [] key, List<Integer> outputs, ExecutionContext context) {
+    static @Nullable Batch read(
+            TableDef table, byte @Nullable [] key, List<Integer> outputs, ExecutionContext context) {
         TableView view = context.table(table);
         byte[] row = key == null ? null : view.get(key);
         if (key == null || row == null) {
