@@ -72,3 +72,48 @@ SELECT last_step(i) OVER (ORDER BY i) FROM generate_series(1, 4) i;
 --> 2
 --> 3
 --> 4
+
+-- Polymorphic aggregates.
+CREATE FUNCTION keep(anyelement, anyelement) RETURNS anyelement LANGUAGE sql IMMUTABLE STRICT AS 'SELECT $1';
+CREATE FUNCTION head(anycompatiblearray) RETURNS anycompatible LANGUAGE plpgsql AS 'BEGIN RETURN $1[1]; END';
+CREATE FUNCTION tally(bigint, anyelement) RETURNS bigint LANGUAGE sql AS 'SELECT $1 + length($2::text)';
+CREATE AGGREGATE earliest (anyelement) (SFUNC = keep, STYPE = anyelement);
+CREATE AGGREGATE joined (anycompatiblearray) (SFUNC = array_cat, STYPE = anycompatiblearray, INITCOND = '{}');
+CREATE AGGREGATE leading_value (anycompatible) (SFUNC = array_append, STYPE = anycompatiblearray, FINALFUNC = head);
+CREATE AGGREGATE widths (anyelement) (SFUNC = tally, STYPE = bigint, INITCOND = '0');
+CREATE AGGREGATE wrong (anyelement) (SFUNC = array_append, STYPE = anyarray);
+--> ERROR 42883
+CREATE AGGREGATE wrong (anyelement) (SFUNC = keep, STYPE = int);
+--> ERROR 42883
+CREATE AGGREGATE wrong (int) (SFUNC = keep, STYPE = anyelement);
+--> ERROR 42P13
+CREATE TABLE mixed (i int, t varchar(5), d date, n numeric(4, 1), a int[]);
+INSERT INTO mixed VALUES (1, NULL, '2020-01-02', 1.5, '{1}'), (2, 'b', '2020-01-01', 2, '{2,3}'), (3, 'c', NULL, NULL, NULL);
+--> COUNT 3
+CREATE FUNCTION keep(int, int) RETURNS int LANGUAGE sql AS 'SELECT -1';
+SELECT earliest(i ORDER BY i DESC), earliest(t ORDER BY i), earliest(d ORDER BY d), earliest(n ORDER BY i), earliest(a ORDER BY i), earliest(mixed ORDER BY i) FROM mixed;
+--> 3|b|2020-01-01|1.5|{1}|(1,,2020-01-02,1.5,{1})
+SELECT joined(a ORDER BY i), joined(ARRAY[t] ORDER BY i), leading_value(d ORDER BY i), widths(d), widths(i) FROM mixed;
+--> {1,2,3}|{NULL,b,c}|2020-01-02|NULL|3
+SELECT pg_typeof(earliest(t)), earliest(i), joined(a) FROM mixed WHERE false;
+--> character varying|NULL|{}
+SELECT i, earliest(t) OVER (ORDER BY i ROWS 1 PRECEDING) FROM mixed ORDER BY i;
+--> 1|NULL
+--> 2|b
+--> 3|b
+SELECT earliest('x');
+--> ERROR 42804
+SELECT leading_value(a) FROM mixed;
+--> ERROR 42704
+CREATE VIEW earliest_date AS SELECT earliest(d ORDER BY d) FROM mixed;
+ALTER FUNCTION head RENAME TO front;
+SELECT earliest, (SELECT leading_value(t ORDER BY t) FROM mixed) FROM earliest_date;
+--> 2020-01-01|b
+SELECT proname, prorettype::regtype, aggtranstype::regtype FROM pg_proc JOIN pg_aggregate ON aggfnoid = oid WHERE proname IN ('earliest', 'joined', 'leading_value', 'widths') ORDER BY 1;
+--> earliest|anyelement|anyelement
+--> joined|text|text
+--> joined|anycompatiblearray|anycompatiblearray
+--> leading_value|anycompatible|anycompatiblearray
+--> widths|bigint|bigint
+DROP FUNCTION keep(anyelement, anyelement);
+--> ERROR 2BP01

@@ -106,10 +106,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
             if (parameter.mode() != Mode.IN
                     || parameter.ofColumn()
                     || parameter.defaultValue() != null
-                    || parameter
-                            .type()
-                            .builtinName()
-                            .matches("any(element|array|nonarray|enum|compatible.*)?|record")) {
+                    || parameter.type().builtinName().matches("any(enum|.*range)?|record")) {
                 throw source.unsupported(context.routineParameters(), "this kind of aggregate parameter");
             }
             arguments.add(new Cast(new Literal.NullLiteral(position), parameter.type(), position));

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,6 +40,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
@@ -97,6 +99,8 @@ public final class BindContext {
 
     /** Whether the catalog has only the types or routines of one expression, and lacks the extensions. */
     private boolean isPartial;
+
+    private @Nullable Function<PseudoType, SqlType> polymorphicTypes;
 
     private int inlinedBodies;
     private List<Long> inlining = List.of();
@@ -442,8 +446,25 @@ public final class BindContext {
         return TypeNames.toSqlType(name, namesFor(name));
     }
 
+    /** Analyzes the body of an aggregate, in which the names of polymorphic types stand for actual types. */
+    public <T extends @Nullable Object> T withPolymorphicTypes(
+            Function<PseudoType, SqlType> types, Supplier<T> analysis) {
+        Function<PseudoType, SqlType> outer = polymorphicTypes;
+        polymorphicTypes = types;
+        try {
+            return analysis.get();
+        } finally {
+            polymorphicTypes = outer;
+        }
+    }
+
     /** Resolves the name of a type or a domain. */
     public ColumnDef declare(TypeName name) {
+        PseudoType pseudo = polymorphicTypes == null || name.array() ? null : PseudoType.find(name.builtinName());
+        if (pseudo != null && pseudo.isPolymorphic()) {
+            return new ColumnDef(
+                    "value", Objects.requireNonNull(polymorphicTypes).apply(pseudo), true, null);
+        }
         if ((isStoredSql() || root.isPartial)
                 && !BuiltinTypes.names().contains(name.builtinName())
                 && names.find(name.name()) == null) {

@@ -31,6 +31,7 @@ import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Routine;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -51,7 +52,7 @@ public final class Coercer {
     private final Set<Expr> typedFields = Collections.newSetFromMap(new IdentityHashMap<>(0));
     private final IdentityHashMap<Object, SqlType> literalTypes = new IdentityHashMap<>(0);
     private final IdentityHashMap<Object, String> fixedLiterals = new IdentityHashMap<>(0);
-    private final IdentityHashMap<QualifiedName, RoutineDef> routines = new IdentityHashMap<>(0);
+    private final IdentityHashMap<QualifiedName, Routine> routines = new IdentityHashMap<>(0);
     private final IdentityHashMap<Expression, SqlType> argumentTypes = new IdentityHashMap<>(0);
     private final List<RoutineDef> called = new ArrayList<>(0);
     private @Nullable EvaluationContext definingStatement;
@@ -229,14 +230,20 @@ public final class Coercer {
         return argumentTypes.get(argument);
     }
 
-    void setRoutine(QualifiedName name, RoutineDef routine) {
+    void setRoutine(QualifiedName name, Routine routine) {
         routines.put(name, routine);
-        called.add(routine);
+        called.add(routine.definition());
     }
 
     /** Returns the routine of a bound call, or null for a built-in function. Names are compared by identity. */
     public @Nullable RoutineDef routineOf(QualifiedName name) {
-        return routines.get(name);
+        Routine routine = routines.get(name);
+        return routine == null ? null : routine.definition();
+    }
+
+    /** Returns the routine of a bound call with its actual types. */
+    Routine instanceOf(QualifiedName name) {
+        return Objects.requireNonNull(routines.get(name));
     }
 
     /** Treats an untyped literal or parameter as text. */

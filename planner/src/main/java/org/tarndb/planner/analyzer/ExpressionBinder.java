@@ -424,7 +424,7 @@ public final class ExpressionBinder {
         }
         RoutineDef routine = context.coercer().routineOf(node.name());
         if (routine != null && routine.isAggregate()) {
-            return AggregateBinder.bind(routine, result, context);
+            return AggregateBinder.bind(context.coercer().instanceOf(node.name()), result, context);
         } else if (routine != null) {
             RoutineBinder.requireDefinedResult(result.type(), node);
         }

@@ -250,7 +250,7 @@ public final class RoutineBinder {
         List<Expr> arguments = new ArrayList<>();
         byParameter.forEach((position, converted) ->
                 arguments.add(isExpanded(match, position) ? context.call("array", converted) : converted.get(0)));
-        context.coercer().setRoutine(node.name(), definition);
+        context.coercer().setRoutine(node.name(), routine);
         context.privileges().addCall(definition);
         context.domains().set(node, routine.result().domain());
         return new Bound(routine, arguments, positions.subList(0, values.size()));

@@ -3,12 +3,14 @@ package org.tarndb.planner.function;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.function.Declarations.Declaration;
+import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.SqlType;
@@ -95,6 +97,13 @@ public final class FunctionDefinition implements Function {
     /** Returns the name of the extension that declares the function, or null. */
     public @Nullable String extension() {
         return declaration.extension;
+    }
+
+    /** Returns the declared pseudotype of an argument, or null if it has another type. */
+    public @Nullable PseudoType pseudoTypeOf(int argument) {
+        return signature.typeOf(argument) instanceof DeclaredType.Pseudo pseudo
+                ? PseudoType.find(pseudo.name().toLowerCase(Locale.ROOT))
+                : null;
     }
 
     @Override

@@ -32,7 +32,7 @@ public record Routine(
         @Nullable SchemaObject table) {
 
     /** Creates a routine whose polymorphic and record parameters get their types from a function of their position. */
-    static Routine instantiate(RoutineDef definition, BiFunction<Parameter, Integer, SqlType> actualTypes) {
+    public static Routine instantiate(RoutineDef definition, BiFunction<Parameter, Integer, SqlType> actualTypes) {
         return of(definition, (parameter, position) -> resolve(parameter, position, actualTypes));
     }
 

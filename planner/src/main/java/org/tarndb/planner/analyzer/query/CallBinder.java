@@ -104,7 +104,7 @@ final class CallBinder {
                 : Objects.requireNonNull(scope.calls()).windows().bind(node.over());
         Fold.Transition transition = routine == null
                 ? null
-                : AggregateBinder.bind(routine.routine().definition(), Literal.ofNull(SqlType.UNKNOWN), context)
+                : AggregateBinder.bind(routine.routine(), Literal.ofNull(SqlType.UNKNOWN), context)
                         .transition();
         return new BoundCall(
                 kind,

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -80,7 +81,10 @@ public record CreateRoutinePlan(
     public void create(DdlContext ddl) {
         RoutineDef routine = define(ddl, ddl.nameForCreate(node.name(), false));
         if (isAggregate()) {
-            AggregateBinder.bind(routine, Literal.ofNull(SqlType.UNKNOWN), ddl.newBindContext()); // Checks the types.
+            AggregateBinder.bind(
+                    AggregateBinder.sample(routine, SqlType.INTEGER),
+                    Literal.ofNull(SqlType.UNKNOWN),
+                    ddl.newBindContext()); // Checks the types.
         }
         RoutineDef old = ddl.schema().lockSignature(routine);
         if (old == null || !node.orReplace()) {
@@ -208,16 +212,26 @@ public record CreateRoutinePlan(
             return Parameter.of(outputs.isEmpty() ? PseudoType.VOID : PseudoType.RECORD);
         }
         if (isAggregate()) {
-            ResultColumn value = planners.apply(
-                            ddl.scope().view(), ddl.session().context())
-                    .plan((Query)
-                            Objects.requireNonNull(node.body()).statements().get(0))
-                    .columns()
-                    .get(0);
-            if (value.type().isPseudoType()) {
-                throw StatementErrors.unsupported("an aggregate that returns " + value.type(), node);
+            SqlType type = aggregateResult(ddl, SqlType.INTEGER);
+            List<PseudoType> inputs = parameters.stream()
+                    .map(Parameter::pseudo)
+                    .filter(Objects::nonNull)
+                    .toList();
+            if (!inputs.isEmpty() && !type.equals(aggregateResult(ddl, SqlType.TEXT))) {
+                boolean compatible = inputs.get(0).isCompatible();
+                if (!type.baseType().equals(SqlType.INTEGER)
+                        || inputs.stream().anyMatch(input -> input.isCompatible() != compatible)) {
+                    throw StatementErrors.unsupported("an aggregate with this polymorphic result", node);
+                }
+                return Parameter.of(
+                        type.kind() == TypeKind.ARRAY
+                                ? compatible ? PseudoType.ANYCOMPATIBLEARRAY : PseudoType.ANYARRAY
+                                : compatible ? PseudoType.ANYCOMPATIBLE : PseudoType.ANYELEMENT);
             }
-            ColumnDef result = new ColumnDef("", value.type().unconstrained(), true, null);
+            if (type.isPseudoType()) {
+                throw StatementErrors.unsupported("an aggregate that returns " + type, node);
+            }
+            ColumnDef result = new ColumnDef("", type, true, null);
             return new Parameter(ddl.lockType(result, routine), Mode.OUT, null);
         }
         Parameter implied = outputs.size() == 1
@@ -236,6 +250,18 @@ public record CreateRoutinePlan(
                 "function result type must be " + implied.typeName() + " because of OUT parameters");
         ddl.lockType(declared.value(), routine);
         return declared;
+    }
+
+    /** Returns the result type of an aggregate if its polymorphic parameters have a sample element type. */
+    private SqlType aggregateResult(DdlContext ddl, SqlType element) {
+        QueryPlanner planner = planners.apply(ddl.scope().view(), ddl.session().context());
+        Query body = (Query) Objects.requireNonNull(node.body()).statements().get(0);
+        return planner.context()
+                .withPolymorphicTypes(pseudo -> AggregateBinder.typeFor(pseudo, element), () -> planner.plan(body))
+                .columns()
+                .get(0)
+                .type()
+                .unconstrained();
     }
 
     private void checkTypes(RoutineDef routine) {
@@ -258,7 +284,7 @@ public record CreateRoutinePlan(
                                         && (input.isRange() || !pseudo.isRange())),
                         "cannot determine result data type");
                 require(
-                        routine.form() == Form.STRING,
+                        routine.form() == Form.STRING || isAggregate(),
                         "a function with an unquoted body cannot have polymorphic arguments");
             } else if (pseudo != null && parameter.mode().isInput()) {
                 require(!sql, "SQL functions cannot have arguments of type " + pseudo.sqlName());
@@ -343,7 +369,7 @@ public record CreateRoutinePlan(
     }
 
     private static void checkResult(RoutineDef routine, @Nullable List<ResultColumn> columns) {
-        if (columns != null && !routine.returnsVoid()) {
+        if (columns != null && !routine.returnsVoid() && !routine.isAggregate()) {
             Routines.returnsFields(Routine.of(routine), columns);
         }
     }
@@ -356,7 +382,11 @@ public record CreateRoutinePlan(
         for (Statement statement : body.statements()) {
             QueryPlanner planner = planner(ddl, routine);
             BindContext context = planner.context();
-            columns = context.withFixedLiterals(() -> analyze(statement, planner));
+            Supplier<@Nullable List<ResultColumn>> analysis =
+                    () -> context.withFixedLiterals(() -> analyze(statement, planner));
+            columns = isAggregate()
+                    ? context.withPolymorphicTypes(pseudo -> AggregateBinder.typeFor(pseudo, SqlType.INTEGER), analysis)
+                    : analysis.get();
             ObjectReferences rewriter = new BodyRewriter(ddl, context);
             texts.add(SqlPrinter.rewrite(statement, rewriter));
             uses.addAll(CreateViewPlan.dependencies(
