@@ -174,3 +174,27 @@ SELECT (SELECT count(*) FROM pg_stat_bgwriter), (SELECT count(*) FROM pg_stat_wa
 --> 1|1|1
 TABLE pg_nothing;
 --> ERROR 42P01
+
+-- A user sees what it owns in some views, and pg_dump asks for sequences that the user cannot read.
+CREATE ROLE s_guest;
+CREATE TABLE checked (n int CONSTRAINT small CHECK (n < 9), id serial PRIMARY KEY);
+GRANT ALL ON checked TO s_guest;
+SET ROLE s_guest;
+SELECT * FROM pg_get_sequence_data('checked_id_seq');
+--> NULL|NULL
+SELECT (SELECT count(*) FROM information_schema.check_constraints WHERE constraint_name = 'small'),
+    (SELECT count(*) FROM information_schema.constraint_column_usage WHERE table_name = 'checked'),
+    (SELECT count(*) FROM information_schema.column_udt_usage WHERE table_name = 'checked'),
+    (SELECT count(*) FROM information_schema.table_constraints WHERE table_name = 'checked');
+--> 0|0|0|3
+RESET ROLE;
+SELECT * FROM pg_get_sequence_data('checked_id_seq');
+--> 1|false
+DROP TABLE checked;
+DROP ROLE s_guest;
+CREATE TEMP TABLE scratch (n int PRIMARY KEY);
+CREATE TEMP VIEW scratch_view AS TABLE scratch;
+SELECT pg_get_indexdef('scratch_pkey'::regclass), table_type FROM information_schema.tables WHERE table_name = 'scratch_view';
+--> CREATE UNIQUE INDEX scratch_pkey ON pg_temp.scratch USING btree (n)|LOCAL TEMPORARY
+SELECT pg_column_size(1), pg_column_size('abc'::text), pg_column_size(NULL::int), pg_column_size(now());
+--> 4|7|NULL|8

@@ -32,6 +32,7 @@ final class UnsupportedFeatures {
             new Feature("(IMPORT FOREIGN SCHEMA|COMMIT PREPARED|ROLLBACK PREPARED)", "$1"),
             new Feature("(SET TRANSACTION SNAPSHOT|REINDEX (?:DATABASE|SCHEMA))", "$1"),
             new Feature("ALTER DATABASE \\S+ (SET TABLESPACE|REFRESH)", "ALTER DATABASE ... $1"),
+            new Feature("CREATE SCHEMA (\\S+ ){1,3}(CREATE|GRANT)", "a statement within CREATE SCHEMA"),
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ \\(", "a column privilege"),
             new Feature("(GRANT|REVOKE) .* ON (TYPE|DOMAIN|LANGUAGE)", "$1 ON $2"),
             new Feature("ALTER (USER|ROLE) \\S+ (SET|RESET|IN DATABASE)", "ALTER $1 ... $2"),

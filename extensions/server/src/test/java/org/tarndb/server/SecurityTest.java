@@ -147,6 +147,11 @@ class SecurityTest {
                 Connection connection =
                         server.connect("sslmode=verify-full&channelBinding=require&sslrootcert=" + certificate);
                 WireClient attacker = new WireClient(server.port)) {
+            assertEquals(
+                    "TLS",
+                    TestServer.run(
+                            connection,
+                            "SELECT left(version, 3) FROM pg_stat_ssl WHERE ssl AND pid = pg_backend_pid()"));
             run(connection, "SELECT pg_sleep(0.4)");
             assertEquals("on", run(connection, "SHOW ssl"));
             assertEquals(
@@ -294,6 +299,10 @@ class SecurityTest {
             admin.query("BEGIN; " + change);
             ann.send('Q', ddl).flush();
             server.await("Lock", "SELECT wait_event_type FROM pg_stat_activity WHERE pid = " + ann.processId());
+            server.await(
+                    Integer.toString(admin.processId()),
+                    "SELECT DISTINCT held.pid FROM pg_locks held JOIN pg_locks awaited USING (locktype)"
+                            + " WHERE NOT awaited.granted AND held.pid = ANY (pg_blocking_pids(awaited.pid))");
             admin.query("COMMIT");
             assertEquals(expected + " Z(I)", ann.until('Z'));
             assertEquals("", server.run("TABLE s.t"));

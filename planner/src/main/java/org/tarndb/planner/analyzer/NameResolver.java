@@ -182,7 +182,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
                         new ColumnDef("last_value", SqlType.BIGINT, true, null),
                         new ColumnDef("log_cnt", SqlType.BIGINT, true, null),
                         new ColumnDef("is_called", SqlType.BOOLEAN, true, null)),
-                new StoredSql("SELECT last_value, 0::bigint, is_called FROM pg_get_sequence_data("
+                new StoredSql("SELECT last_value, 0::bigint, is_called FROM _pg_read_sequence("
                         + SqlType.TEXT.literal(print(sequence.name())) + ")"));
     }
 

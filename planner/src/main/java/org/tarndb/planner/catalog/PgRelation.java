@@ -22,6 +22,7 @@ import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
@@ -171,7 +172,13 @@ public record PgRelation(
     public String indexDefinition(PgNames names, Definitions definitions, boolean pretty) {
         IndexShape shape = requireIndex().shape();
         return "CREATE " + (shape.unique() ? "UNIQUE " : "") + "INDEX " + quote(name.name()) + " ON "
-                + (pretty ? names.printRelation(table().name()) : PgNames.qualified(table().name())) + " USING "
+                + (pretty
+                        ? names.printRelation(table().name())
+                        : table().name().schema().equals(names.path().temporarySchema())
+                                ? SearchPath.TEMPORARY_ALIAS + "."
+                                        + quote(table().name().name())
+                                : PgNames.qualified(table().name()))
+                + " USING "
                 + shape.method().sqlName() + " "
                 + IntStream.range(0, shape.columns().size())
                         .mapToObj(i -> indexColumn(i, definitions, pretty) + keyOptions(i, definitions))

@@ -7,6 +7,7 @@ import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.SequencePosition;
@@ -41,8 +42,14 @@ public interface SessionCatalog {
     long currentValue(@Nullable String sequence);
 
     /** Returns the last value of a sequence, or null if it is unused, has been dropped, or the user may not read it. */
+    default @Nullable Long lastValue(long sequenceId) {
+        SequencePosition position = readablePosition(sequenceId, Privilege.SELECT, Privilege.USAGE);
+        return position != null && position.called() ? position.value() : null;
+    }
+
+    /** Returns the position of a sequence, or null unless it exists and the user has one of some privileges on it. */
     @Nullable
-    Long lastValue(long sequenceId);
+    SequencePosition readablePosition(long sequenceId, Privilege... alternatives);
 
     SequencePosition position(String sequence);
 

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Cast;
@@ -177,14 +178,13 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     @Override
-    public @Nullable Long lastValue(long sequenceId) {
+    public @Nullable SequencePosition readablePosition(long sequenceId, Privilege... alternatives) {
         Authorizer user = session.identity().authorizer();
-        if (user.catalog().object(sequenceId) instanceof SequenceDef sequence
-                && (user.has(sequence, Privilege.SELECT) || user.has(sequence, Privilege.USAGE))) {
-            SequencePosition position = counters().position(sequence);
-            return position.called() ? position.value() : null;
-        }
-        return null;
+        return user.catalog().object(sequenceId) instanceof SequenceDef sequence
+                        && session.searchPath().canAccess(sequence.name().schema())
+                        && Stream.of(alternatives).anyMatch(privilege -> user.has(sequence, privilege))
+                ? counters().position(sequence)
+                : null;
     }
 
     @Override

@@ -31,8 +31,11 @@ final class ConstraintViews {
 
     /** Returns the constraints of the visible tables, excluding those that are still being added online. */
     private static Stream<PgConstraint> constraints(ViewBuilder.Scan scan) {
-        return scan.visible(TableDef.class)
-                .flatMap(table -> scan.objects().constraintsOf(table).stream())
+        return constraints(scan.visible(TableDef.class), scan);
+    }
+
+    private static Stream<PgConstraint> constraints(Stream<TableDef> tables, ViewBuilder.Scan scan) {
+        return tables.flatMap(table -> scan.objects().constraintsOf(table).stream())
                 .filter(c -> c.trigger() == null
                         && (c.foreignKey() == null || c.foreignKey().isActive()));
     }
@@ -107,7 +110,11 @@ final class ConstraintViews {
     }
 
     private static ViewBuilder<?> constraintColumnUsage() {
-        return view("constraint_column_usage", scan -> constraints(scan).flatMap(ConstraintViews::usedColumns))
+        return view(
+                        "constraint_column_usage",
+                        scan -> constraints(scan.selected(TableDef.class), scan)
+                                .flatMap(ConstraintViews::usedColumns)
+                                .filter(used -> scan.owns(used.table)))
                 .name("constraint", u -> nameOf(u.constraint))
                 .name("table", u -> u.table.name())
                 .text("column_name", u -> u.table.columns().get(u.ordinal).name())
@@ -127,8 +134,9 @@ final class ConstraintViews {
         return view(
                         "check_constraints",
                         scan -> Stream.concat(
-                                        constraints(scan),
+                                        constraints(scan.visible(TableDef.class).filter(scan::owns), scan),
                                         DomainViews.visible(scan)
+                                                .filter(scan::owns)
                                                 .flatMap(domain -> scan.objects().constraintsOf(domain).stream()))
                                 .filter(c -> c.check() != null))
                 .name("constraint", ConstraintViews::nameOf)

@@ -206,7 +206,9 @@ public final class InformationSchema {
                                 .filter(InformationSchema::isListed)
                                 .map(TableDef::name)
                                 .map(name -> new Listed(name, name.isTemporary() ? "LOCAL TEMPORARY" : "BASE TABLE")),
-                        scan.visible(ViewDef.class).map(view -> new Listed(view.name(), "VIEW")),
+                        scan.visible(ViewDef.class)
+                                .map(view -> new Listed(
+                                        view.name(), view.name().isTemporary() ? "LOCAL TEMPORARY" : "VIEW")),
                         systemRelations(scan)
                                 .map(relation -> new Listed(
                                         relation.name(),

@@ -79,7 +79,7 @@ final class UsageViews {
                     SchemaObject used = catalog.object(target.id());
                     String column = target.kind() == ObjectKind.COLUMN ? catalog.nameOf(target) : null;
                     return used == null
-                                    || !scan.services().authorizer().owns(ObjectAddress.of(used))
+                                    || !scan.owns(used)
                                     || (target.kind().isPart() && column == null)
                                     || target.equals(dependency.dependent().as(ObjectKind.COLUMN))
                                     || (object instanceof RoutineDef routine

@@ -110,6 +110,11 @@ final class ViewBuilder<T> {
                     .filter(object -> services().authorizer().canSee(ObjectAddress.of(object)));
         }
 
+        /** Returns whether the user has the privileges of an object's owner. */
+        boolean owns(SchemaObject object) {
+            return services().authorizer().owns(ObjectAddress.of(object));
+        }
+
         PgNames names() {
             return new PgNames(objects(), context.session().searchPath());
         }

@@ -75,7 +75,7 @@ class PrivilegeRulesTest {
             SELECT * FROM s
             SELECT nextval('s')
             SELECT setval('s', 1)
-            SELECT * FROM pg_get_sequence_data('s')
+            SELECT * FROM _pg_read_sequence('s')
             SELECT * FROM information_schema.tarn_transactions
             SELECT * FROM information_schema.tarn_locks
             SELECT * FROM information_schema.tarn_database

@@ -10,7 +10,10 @@ import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.TypeOids;
 import org.tarndb.storage.version.SequencePosition;
 
 /** Functions that use sequences and the search path. */
@@ -39,9 +42,16 @@ final class CatalogFunctions implements FunctionLibrary {
                         CatalogFunctions::setValue)
                 .volatileResult();
         d.setReturning(
-                        "pg_get_sequence_data(sequence T) -> table(last_value bigint, is_called boolean) for text, regclass",
-                        "Position of a sequence.",
-                        CatalogFunctions::position)
+                        "pg_get_sequence_data(regclass) -> table(last_value bigint, is_called boolean)",
+                        "Position of a sequence, or nulls if the user cannot read it.",
+                        a -> rowOf(session(a)
+                                .readablePosition(
+                                        TypeOids.objectIdOf(((NamedOid) a.value(0)).oid()), Privilege.SELECT)))
+                .volatileResult();
+        d.setReturning(
+                        "_pg_read_sequence(text) -> table(last_value bigint, is_called boolean)",
+                        "Implements a query on a sequence.",
+                        a -> rowOf(session(a).position(a.text(0))))
                 .volatileResult();
         d.scalar(
                         "current_schema() -> name",
@@ -72,10 +82,9 @@ final class CatalogFunctions implements FunctionLibrary {
         return a.integer(1);
     }
 
-    private static Iterator<@Nullable Object[]> position(Arguments a) {
-        SequencePosition position = session(a).position(a.print(0));
+    private static Iterator<@Nullable Object[]> rowOf(@Nullable SequencePosition position) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        rows.add(new @Nullable Object[] {position.value(), position.called()});
+        rows.add(position == null ? new Object[2] : new Object[] {position.value(), position.called()});
         return rows.iterator();
     }
 

@@ -65,6 +65,15 @@ final class InformationFunctions implements FunctionLibrary {
             }
             return parts;
         });
+        d.scalar(
+                "pg_column_size(any) -> integer",
+                "Estimated bytes of a value, with PostgreSQL's header and before compression.",
+                a -> {
+                    int length = TypeOids.length(a.type(0));
+                    return length > 0
+                            ? (long) length
+                            : (long) Integer.BYTES + a.type(0).encode(a.value(0)).length;
+                });
         d.scalar("pg_size_bytes(text) -> bigint", "Converts a size with a unit to bytes.", a -> bytes(a.text(0)));
         lookup(
                 d,
